@@ -226,15 +226,15 @@ function expandPath(template: string, values: Record<string, string | number> = 
 
 /** Omits empty values, because the API rejects filters without a value. */
 function queryString(query: Record<string, unknown> = {}): string {
-  const set = new URLSearchParams();
+  const params = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
     for (const one of Array.isArray(value) ? value : [value]) {
       if (one !== undefined && one !== null && one !== "") {
-        set.append(name, String(one));
+        params.append(name, String(one));
       }
     }
   }
-  return `${set}` && `?${set}`;
+  return `${params}` && `?${params}`;
 }
 
 function backOff(problem: Problem, attempt: number): Promise<void> {

@@ -21,7 +21,7 @@ export interface FloorListener {
   onProblem(problem: Problem): void;
 }
 
-const isLast = ({ state }: Floor) => state === "FINISHED" || state === "CANCELED";
+const isMeetingOver = ({ state }: Floor) => state === "FINISHED" || state === "CANCELED";
 
 /** Runs until `signal` aborts or the meeting is over. Each event has the whole state, so a gap loses nothing. */
 export async function watchFloor(
@@ -54,7 +54,7 @@ export async function watchFloor(
         onProblem(problem);
       }
     }
-    if (floor !== null && isLast(floor)) {
+    if (floor !== null && isMeetingOver(floor)) {
       return;
     }
     await pause(wait, signal);

@@ -42,7 +42,7 @@ export function useLiveTally(
   const userId = useStore(account)?.id;
   // Not an effect, because the ballot's effect would run first and request the status itself.
   const onOwn = useMemo(
-    () => (isOpen && isVoter && userId && hasStreams && !document.hidden ? expectOwn(id) : null),
+    () => (isOpen && isVoter && userId && hasStreams && !document.hidden ? provideStatusFromStream(id) : null),
     [id, isOpen, isVoter, userId],
   );
   const [live, setLive] = useState<{ tally: Tally | null; problem: Problem | null }>({ tally: null, problem: null });
@@ -66,7 +66,7 @@ export function useLiveTally(
 }
 
 /** Makes `useGet` take the ballot status from the `mine` event. Call the result with the event, or with null. */
-function expectOwn(id: string): OwnListener {
+function provideStatusFromStream(id: string): OwnListener {
   let listener: OwnListener = () => {};
   const status = new Promise<Own["status"] | undefined>((resolve) => {
     listener = (own) => resolve(own?.status);

@@ -34,7 +34,7 @@ export function prefetch<P extends PathOf<"get"> & keyof Paths>(
   path: P,
   ...input: Get<P>
 ): Promise<ResponseBody<"get", P> | null> {
-  return expect(cacheKey(path, input), api.get(path, ...input));
+  return registerPrefetch(cacheKey(path, input), api.get(path, ...input));
 }
 
 /** Like `prefetch`, for data that arrives with another request. If it is undefined, `useGet` sends its own request. */
@@ -43,7 +43,7 @@ export function provide<P extends PathOf<"get"> & keyof Paths>(
   path: P,
   ...input: Get<P>
 ): Promise<ResponseBody<"get", P> | null> {
-  return expect(
+  return registerPrefetch(
     cacheKey(path, input),
     answer.then((data) => (data === undefined ? null : { data, etag: null })),
   );
@@ -54,7 +54,7 @@ export function dropProvided(): void {
   prefetched.clear();
 }
 
-async function expect<T>(name: string, asked: Promise<ApiResponse<T> | null>): Promise<T | null> {
+async function registerPrefetch<T>(name: string, asked: Promise<ApiResponse<T> | null>): Promise<T | null> {
   prefetched.set(name, asked);
   const settled = asked.then(
     (answer) => {
@@ -165,9 +165,9 @@ export function usePages<P extends PathOf<"get"> & keyof Paths>(
   const isBusy = useRef(false);
 
   const added = rest?.of === first.data ? rest : undefined;
-  const next = added === undefined ? (first.data?.nextCursor ?? null) : added.next;
+  const nextCursor = added === undefined ? (first.data?.nextCursor ?? null) : added.next;
   const loadMore = async () => {
-    if (path === null || next === null || isBusy.current) {
+    if (path === null || nextCursor === null || isBusy.current) {
       return;
     }
     isBusy.current = true;
@@ -175,7 +175,7 @@ export function usePages<P extends PathOf<"get"> & keyof Paths>(
     setProblem(null);
     try {
       const asked = input[0] as { query?: object } | undefined;
-      const request = { ...asked, query: { ...asked?.query, cursor: next } };
+      const request = { ...asked, query: { ...asked?.query, cursor: nextCursor } };
       const { data } = await api.get(path, ...([request] as unknown as Get<P>));
       const page = data as OnePage<ItemOf<P>>;
       setRest({ of: first.data, items: [...(added?.items ?? []), ...page.items], next: page.nextCursor ?? null });
@@ -190,7 +190,7 @@ export function usePages<P extends PathOf<"get"> & keyof Paths>(
     ...first,
     data: first.data && [...first.data.items, ...(added?.items ?? [])],
     problem: first.problem ?? problem,
-    hasMore: next !== null,
+    hasMore: nextCursor !== null,
     isLoadingMore,
     loadMore,
   };

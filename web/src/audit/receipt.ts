@@ -24,12 +24,12 @@ export async function readReceipt(saved: Blob): Promise<KeptReceipt | null> {
   }
 }
 
-const HASHED =
+const HASHED_FIELDS =
   /^castAt,(castBy,(?!.*signature))?choice,nonce,proposalId,reasonHash,revision,rulesHash,((signatureBlock,)?signatureHash,)?voterId,weight$/;
 
 /** Whether the receipt's hash matches its content. Extra fields fail, or a log record could pass as a receipt. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
-  return HASHED.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
+  return HASHED_FIELDS.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
 }
 
 /** The hash of the ballot's label: the log record just before the ballot, which names its voter. */

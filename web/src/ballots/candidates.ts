@@ -54,7 +54,7 @@ export function joinProfiles(
 }
 
 /** Random sort keys by name, drawn once per visit so that all lists on a page have the same order. */
-const lots = new Map<string, number>();
+const sortKeys = new Map<string, number>();
 
 /** The numbers of the options in the order in which this reader sees them. */
 export function orderOf(rules: Rules, names: readonly string[]): number[] {
@@ -63,8 +63,8 @@ export function orderOf(rules: Rules, names: readonly string[]): number[] {
       return 1;
     }
     const name = names[option - 1] ?? "";
-    lots.set(name, lots.get(name) ?? Math.random());
-    return lots.get(name) ?? 0;
+    sortKeys.set(name, sortKeys.get(name) ?? Math.random());
+    return sortKeys.get(name) ?? 0;
   };
   const all = optionNumbers(names.length);
   return rules.method?.shuffled ? all.sort((one, other) => lotOf(one) - lotOf(other)) : all;

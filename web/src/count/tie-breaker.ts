@@ -44,12 +44,12 @@ export class TieBreaker {
       one[1].compare(other[1]) || this.place(one[0]) - this.place(other[0]);
     const ascending = [...standing].sort(order);
     let place = 0;
-    const now = ascending.map((one, i): [number, number] => {
+    const newPlaces = ascending.map((one, i): [number, number] => {
       const before = ascending[i - 1];
       place = before && order(before, one) < 0 ? i : place;
       return [one[0], place];
     });
-    for (const [option, at] of now) {
+    for (const [option, at] of newPlaces) {
       this.places.set(option, at);
     }
   }

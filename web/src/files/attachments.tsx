@@ -43,7 +43,7 @@ export default function Attachments({ spaceId, container }: Props) {
     list.current?.querySelector<HTMLElement>("input, button")?.focus();
   });
 
-  const take = (id: number, upload: Schemas["Upload"] | null, alt: string) => {
+  const finishAttachment = (id: number, upload: Schemas["Upload"] | null, alt: string) => {
     const area = container.current?.querySelector("textarea");
     if (upload && area) {
       insertAtCursor(area, toMarkdownReference(upload, alt));
@@ -67,7 +67,7 @@ export default function Attachments({ spaceId, container }: Props) {
                 file={file}
                 spaceId={spaceId}
                 isFirst={i === 0}
-                onDone={(upload, alt) => take(id, upload, alt)}
+                onDone={(upload, alt) => finishAttachment(id, upload, alt)}
               />
             </li>
           ))}

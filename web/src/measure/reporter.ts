@@ -3,7 +3,7 @@
 import type { TelemetryEvent } from "../telemetry";
 import { Visit } from "./visit";
 
-const ADDRESS = "/api/v1/browser-measurements";
+const REPORT_URL = "/api/v1/browser-measurements";
 const MAX_REPORTS = 5;
 
 interface LayoutShift extends PerformanceEntry {
@@ -23,9 +23,9 @@ const observers: (() => void)[] = [];
 let reports = 0;
 
 /** Calls the callback for each performance entry, including buffered earlier ones. */
-function observe<T extends PerformanceEntry>(type: string, take: (entry: T) => void, options = {}): void {
+function observe<T extends PerformanceEntry>(type: string, onEntry: (entry: T) => void, options = {}): void {
   if (supported.includes(type)) {
-    const takeAll = (entries: PerformanceEntryList) => (entries as T[]).forEach(take);
+    const takeAll = (entries: PerformanceEntryList) => (entries as T[]).forEach(onEntry);
     const observer = new PerformanceObserver((list) => takeAll(list.getEntries()));
     observer.observe({ type, buffered: true, ...options });
     observers.push(() => takeAll(observer.takeRecords()));
@@ -46,7 +46,7 @@ function send(): void {
   }
   const report = visit.report(performance.now());
   if (report !== null && reports++ < MAX_REPORTS) {
-    navigator.sendBeacon(ADDRESS, new Blob([JSON.stringify(report)], { type: "application/json" }));
+    navigator.sendBeacon(REPORT_URL, new Blob([JSON.stringify(report)], { type: "application/json" }));
   }
 }
 

@@ -33,7 +33,7 @@ export function describeTurnout(
   });
   const isInHall = hall !== undefined && present !== undefined;
   const numbers = [
-    isInHall ? text("entitled", weighed(voters, all)) : ofAllVoters(result, model),
+    isInHall ? text("entitled", weighed(voters, all)) : describeOverallTurnout(result, model),
     present && text("present", weighed(present.voters, present.weight)),
     paper && text(`paper.${paper.way}`, weighed(paper.ballots, paper.weight)),
     !present && represented !== "0" && text("represented", { number: BigInt(represented) }),
@@ -41,11 +41,11 @@ export function describeTurnout(
     .filter(Boolean)
     .join(" ");
   return isInHall
-    ? { sentence: ofThosePresent(result, model, hall.voted), details: numbers }
+    ? { sentence: describeHallTurnout(result, model, hall.voted), details: numbers }
     : { sentence: numbers, details: "" };
 }
 
-function ofAllVoters({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel): string {
+function describeOverallTurnout({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel): string {
   const unit = unitWeight(scale);
   const isOneEach =
     BigInt(cast.weight) === BigInt(cast.ballots) * unit &&
@@ -62,7 +62,7 @@ function ofAllVoters({ cast, eligible }: ResultDocument, { scale, rules }: Tally
 }
 
 /** The turnout among those present, including represented members. Uses weights if the headcount is unknown. */
-function ofThosePresent({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel, known?: number): string {
+function describeHallTurnout({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel, known?: number): string {
   const { voters = "0", weight = "0" } = eligible.present ?? {};
   const isOneEach = rules.oneMemberOneVote || (!scale.weightDecimals && weight === voters);
   const voted = cast.weight === weight ? voters : isOneEach ? BigInt(cast.weight) / unitWeight(scale) : known;

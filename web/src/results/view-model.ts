@@ -134,8 +134,8 @@ function thresholdOf(
 
 /** The highest score first, and those who have withdrawn last. */
 export function rankedScores({ scores, withdrawn = [] }: TallyViewModel): OptionScore[] {
-  const out = ({ choice }: OptionScore) => Number(withdrawn.includes(choice));
-  return [...scores].sort((one, other) => out(one) - out(other) || other.value.compare(one.value));
+  const withdrawnRank = ({ choice }: OptionScore) => Number(withdrawn.includes(choice));
+  return [...scores].sort((one, other) => withdrawnRank(one) - withdrawnRank(other) || other.value.compare(one.value));
 }
 
 /** The score of a full bar. */
@@ -158,8 +158,8 @@ export function axisMaximum({ system, rules, scores, cast }: TallyViewModel): Ra
         return cast;
     }
   };
-  const most = scores.reduce((best, { value }) => (value.compare(best) > 0 ? value : best), Ratio.of(whole()));
-  return most.numerator === 0n ? Ratio.of(1n) : most;
+  const max = scores.reduce((best, { value }) => (value.compare(best) > 0 ? value : best), Ratio.of(whole()));
+  return max.numerator === 0n ? Ratio.of(1n) : max;
 }
 
 /** Between 0 and 1, for drawing. */

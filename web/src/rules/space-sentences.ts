@@ -28,10 +28,10 @@ export function spaceSentences(
     ],
     proposing: proposing(settings, space),
     voting: [
-      ...time(settings.voting),
+      ...timeSentences(settings.voting),
       ...votingSentences({ ...settings.defaultRules, token: settings.token } as Rules, undefined, space),
     ],
-    "carrying-out": execution(settings),
+    "carrying-out": executionSentences(settings),
     changing: [text(settings.onlyByProposal ? "change.by-vote" : "change.by-admins"), text("change.later")],
   };
 }
@@ -52,11 +52,11 @@ function proposing({ proposing: rule, signOffs, token }: Settings, scale: Weight
   );
 }
 
-function time({ durationSeconds, timeZone }: NonNullable<Settings["voting"]> = {}): string[] {
+function timeSentences({ durationSeconds, timeZone }: NonNullable<Settings["voting"]> = {}): string[] {
   return compact(durationSentence(durationSeconds), timeZone && text("zone", { zone: zoneName(timeZone) }));
 }
 
-function execution({ proposing: { actionsRole }, timelock }: Settings): string[] {
+function executionSentences({ proposing: { actionsRole }, timelock }: Settings): string[] {
   const { challengeSeconds, minDelaySeconds, graceSeconds, vetoRoles } = timelock;
   return compact(
     text("actions", { roles: formatRolesFrom((actionsRole ?? "OWNER") as Role) }),

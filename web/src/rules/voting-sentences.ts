@@ -37,7 +37,7 @@ export function votingSentences(
     ...(rules.survey ? [text("survey")] : needed(rules, system, scale)),
     rules.oneMemberOneVote ? text("one-vote") : forMinutes && text("by-weight"),
     rules.inviteesEligible && text("invitees"),
-    !forMinutes && changes(rules),
+    !forMinutes && changeSentence(rules),
     rules.secret ? text("secret") : text(`count.${rules.visibility ?? "PUBLIC_LIVE"}`),
     rules.secret && rules.token && text("token.secret"),
     Number(rules.leastBallots) > 1 && text("least-ballots", { least: Number(rules.leastBallots) }),
@@ -99,12 +99,12 @@ function needed(rules: Rules, system: string | undefined, scale: WeightScale) {
     rules.defaultOption && text(isElection(system, rules) ? "default-option.election" : "default-option"),
     isElection(system, rules)
       ? text(`last-seat.${rules.ties === "STATUS_QUO" ? "DEFEAT" : (rules.ties ?? "DEFEAT")}`)
-      : afterTie(rules, system),
+      : tieSentence(rules, system),
   ];
 }
 
 /** Describes the tie rule. Null for optimistic votes, which cannot tie, and for votes with several winners. */
-function afterTie({ ties = "DEFEAT", approval: needed }: Rules, system = "basic"): string | null {
+function tieSentence({ ties = "DEFEAT", approval: needed }: Rules, system = "basic"): string | null {
   if (system === "optimistic" || system === "stv" || system === "budget") {
     return null;
   }
@@ -146,7 +146,7 @@ export function isMajority({ comparison, numerator, denominator }: NonNullable<R
   return comparison === "GT" && BigInt(numerator) * 2n === BigInt(denominator);
 }
 
-function changes({ changeOfVote = "UNTIL_CLOSE", finalMinutes = "0" }: Rules): string {
+function changeSentence({ changeOfVote = "UNTIL_CLOSE", finalMinutes = "0" }: Rules): string {
   return changeOfVote === "UNTIL_LAST"
     ? text("changes.UNTIL_LAST", { time: formatDuration(Number(finalMinutes) * 60) })
     : text(`changes.${changeOfVote}`);
@@ -170,28 +170,28 @@ export function delegationSentences(rule: Rules["delegation"], scale: WeightScal
   if (cap === undefined) {
     return [sentence];
   }
-  return [sentence, text(cap.amount === undefined ? "cap.share" : "cap.amount", { most: size(cap, scale) })];
+  return [sentence, text(cap.amount === undefined ? "cap.share" : "cap.amount", { most: formatThreshold(cap, scale) })];
 }
 
 /** "at least 20% of all votes" */
 export function weight(rule: Threshold, scale: WeightScale): string {
   return text(`weight.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, {
-    much: size(rule, scale),
+    much: formatThreshold(rule, scale),
   });
 }
 
 /** "at least 20% of the members" */
 export function people(rule: Threshold): string {
-  return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, { much: size(rule) });
+  return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, { much: formatThreshold(rule) });
 }
 
 /** "more than 50%" */
 export function share(rule: Threshold): string {
-  return text(`share.${rule.comparison}`, { much: size(rule) });
+  return text(`share.${rule.comparison}`, { much: formatThreshold(rule) });
 }
 
 /** An amount, or a share: as a fraction where percent would have to be rounded. */
-function size(
+function formatThreshold(
   { amount, numerator = "0", denominator = "1" }: Omit<Threshold, "comparison">,
   scale: WeightScale = {},
 ): string {

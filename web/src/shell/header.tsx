@@ -60,7 +60,7 @@ function NotificationBell() {
 }
 
 function PersonMenu({ user }: { user: Account }) {
-  const leave = () =>
+  const handleSignOut = () =>
     signOut().then(
       () => toast(text("signed-out")),
       (problem) => toast(describeError(problem), "danger"),
@@ -85,7 +85,7 @@ function PersonMenu({ user }: { user: Account }) {
             <a href="/me/settings">{text("my-settings")}</a>
           </li>
           <li>
-            <button type="button" onClick={leave}>
+            <button type="button" onClick={handleSignOut}>
               {text("sign-out")}
             </button>
           </li>

@@ -45,7 +45,7 @@ const PREFETCH_WAIT = 200;
 let routes: readonly Route[] = [];
 let visits = 0;
 /** The path and query of the current page. */
-let address = "";
+let currentUrl = "";
 
 /** Shows the page of the current URL, and handles links and history from now on. */
 export function startRouter(all: readonly Route[]): Promise<void> {
@@ -53,7 +53,7 @@ export function startRouter(all: readonly Route[]): Promise<void> {
   history.scrollRestoration = "manual";
   addEventListener("popstate", ({ state }: PopStateEvent) => {
     // Links to a fragment fire this too. They must not render the page anew, which would lose input.
-    if (location.pathname + location.search !== address) {
+    if (location.pathname + location.search !== currentUrl) {
       void show(state?.scroll ?? 0);
     }
   });
@@ -83,12 +83,12 @@ export function registerHref(): string {
 
 /** The route of a path and the values in it; null if there is none. */
 export function matchRoute(path: string, all: readonly Route[] = routes) {
-  const asked = path.replace(/(.)\/$/, "$1").split("/");
+  const segments = path.replace(/(.)\/$/, "$1").split("/");
   for (const route of all) {
     const wanted = route.path.split("/");
-    const isSame = (part: string, i: number) => part === asked[i] || (part.startsWith(":") && asked[i] !== "");
-    if (wanted.length === asked.length && wanted.every(isSame)) {
-      const values = wanted.flatMap((part, i) => (part.startsWith(":") ? [[part.slice(1), decode(asked[i])]] : []));
+    const isSame = (part: string, i: number) => part === segments[i] || (part.startsWith(":") && segments[i] !== "");
+    if (wanted.length === segments.length && wanted.every(isSame)) {
+      const values = wanted.flatMap((part, i) => (part.startsWith(":") ? [[part.slice(1), decode(segments[i])]] : []));
       return { route, params: Object.fromEntries(values) as Record<string, string> };
     }
   }
@@ -98,16 +98,16 @@ export function matchRoute(path: string, all: readonly Route[] = routes) {
 async function show(scroll: number): Promise<void> {
   const visit = ++visits;
   const { pathname, search } = location;
-  address = pathname + search;
+  currentUrl = pathname + search;
   const found = matchRoute(pathname) ?? matchRoute("/not-found");
   if (found === null) {
     throw new Error("There is no route /not-found");
   }
   isNavigating.set(true);
-  const asked = found.route.prefetch?.(found.params);
+  const prefetching = found.route.prefetch?.(found.params);
   try {
     const [{ default: Page }] = await Promise.all([found.route.load(), loadMessages(found.route.messages, language())]);
-    await Promise.race([asked, pause(PREFETCH_WAIT)]);
+    await Promise.race([prefetching, pause(PREFETCH_WAIT)]);
     // Yield between running the code and rendering, so that the browser can handle input.
     await pause(0);
     if (visit === visits) {

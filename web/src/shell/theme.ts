@@ -5,16 +5,16 @@ import { Store } from "../store";
 /** `early.ts` applies the stored choice before the first paint. */
 export type Theme = "auto" | "light" | "dark";
 
-const CHOSEN = "theme";
+const STORAGE_KEY = "theme";
 const device = matchMedia("(prefers-color-scheme: dark)");
 
-export const theme = new Store<Theme>((deviceStorage.getItem(CHOSEN) as Theme | null) ?? "auto");
+export const theme = new Store<Theme>((deviceStorage.getItem(STORAGE_KEY) as Theme | null) ?? "auto");
 
 /** Whether the dark theme is currently shown. */
 export const isDark = new Store(document.documentElement.dataset["theme"] === "dark");
 
 export function chooseTheme(next: Theme): void {
-  deviceStorage.setItem(CHOSEN, next);
+  deviceStorage.setItem(STORAGE_KEY, next);
   theme.set(next);
   apply();
 }

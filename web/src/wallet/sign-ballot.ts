@@ -39,11 +39,11 @@ export async function signBallot(
   const highest = Math.max(memory.highest, stored);
   const last = memory.all.find((one) => revisionOf(one) === highest);
   const isLast = last !== undefined && canonicalJson(last.typed) === canonicalJson(typedAs(highest));
-  const again = async (one: RememberedBallot) =>
+  const signAgainIfNeeded = async (one: RememberedBallot) =>
     refusal?.code === "invalid-signature" ? sign(wallet, memory, one.typed, one.ballot) : one.ballot;
 
   if (proposal.rules?.changeOfVote === "NONE" && last) {
-    return isLast || (await confirmRevision("only", highest)) ? again(last) : null;
+    return isLast || (await confirmRevision("only", highest)) ? signAgainIfNeeded(last) : null;
   }
   const isRetry = isLast && highest > stored && (demanded ?? 0) <= highest;
   const revision = isRetry ? highest : Math.max(highest + 1, expected);
@@ -54,7 +54,7 @@ export async function signBallot(
   if (question && !(await confirmRevision(question, revision))) {
     return null;
   }
-  const signed = isRetry ? await again(last) : await sign(wallet, memory, typedAs(revision), ballot, highest);
+  const signed = isRetry ? await signAgainIfNeeded(last) : await sign(wallet, memory, typedAs(revision), ballot, highest);
   for (const one of missing) {
     await castEarlier(wallet, memory, one);
   }

@@ -27,7 +27,7 @@ export interface BallotContent {
 
 export type TypedBallot = ReturnType<typeof typedBallot>;
 
-const CONTENT = ["actionsHash", "bodyHash", "choices", "rulesHash", "spaceId", "startsAt", "title"];
+const CONTENT_FIELDS = ["actionsHash", "bodyHash", "choices", "rulesHash", "spaceId", "startsAt", "title"];
 
 const fieldsOf = (list: string) =>
   list.split(",").map((field) => {
@@ -45,7 +45,7 @@ const TYPES = {
 
 /** The hash of those fields of a record `PUBLISHED` that a voter agrees to. */
 export function contentHashOf(published: Readonly<Record<string, unknown>>): Promise<string> {
-  return sha256Hex(canonicalJson(Object.fromEntries(CONTENT.map((name) => [name, published[name] ?? null]))));
+  return sha256Hex(canonicalJson(Object.fromEntries(CONTENT_FIELDS.map((name) => [name, published[name] ?? null]))));
 }
 
 /** The argument of `eth_signTypedData_v4`. Throws if the choice names an option that the vote does not have. */

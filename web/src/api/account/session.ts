@@ -90,10 +90,10 @@ export async function renewAccessToken(address = ""): Promise<string | null> {
 /** Stores the response to a sign-in, in this tab and in the others. */
 export function startSession(signedIn: Schemas["SignedIn"]): string {
   const user = toAccount(signedIn.user);
-  const now = { token: signedIn.accessToken, until: Date.now() + signedIn.expiresIn * 1000 };
-  storeSession(now, user);
-  otherTabs?.postMessage({ access: now, account: user } satisfies Message);
-  return now.token;
+  const newAccess = { token: signedIn.accessToken, until: Date.now() + signedIn.expiresIn * 1000 };
+  storeSession(newAccess, user);
+  otherTabs?.postMessage({ access: newAccess, account: user } satisfies Message);
+  return newAccess.token;
 }
 
 /** Clears the session, in this tab and in the others. */
@@ -113,8 +113,8 @@ function toAccount({ id, handle, displayName, avatar, locale, timeZone, wallet }
   return { id, handle, displayName, avatar, locale, timeZone, ...(wallet && { wallet }) };
 }
 
-function storeSession(now: Access, user: Account): void {
-  access = now;
+function storeSession(newAccess: Access, user: Account): void {
+  access = newAccess;
   const text = JSON.stringify(user);
   if (text !== deviceStorage.getItem(ACCOUNT_KEY) || account.value === null) {
     deviceStorage.setItem(ACCOUNT_KEY, text);

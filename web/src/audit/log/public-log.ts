@@ -4,7 +4,7 @@ import type { Hash } from "../../crypto/sha256";
 import { type Checkpoint, parseCheckpoint, signerOf } from "./note";
 import { ENTRY_LENGTH, rootOf } from "./tree";
 
-const WIDTH = 256;
+const TILE_WIDTH = 256;
 const HASH_LENGTH = 32;
 
 /** The verifier keys of checkpoints and receipts. */
@@ -30,18 +30,18 @@ export class Tiles {
 
   async entry(position: number): Promise<Uint8Array<ArrayBuffer>> {
     // Each entry has a two-byte length prefix.
-    const at = (position % WIDTH) * (2 + ENTRY_LENGTH) + 2;
+    const at = (position % TILE_WIDTH) * (2 + ENTRY_LENGTH) + 2;
     return (await this.tile("entries", position, this.log.size)).slice(at, at + ENTRY_LENGTH);
   }
 
   /** The root of a subtree whose size is a power of two; null for other ranges. */
   subtree(from: number, to: number): Promise<Hash> | null {
     let [level, span] = [0, 1];
-    while (span * WIDTH <= to - from) {
-      [level, span] = [level + 1, span * WIDTH];
+    while (span * TILE_WIDTH <= to - from) {
+      [level, span] = [level + 1, span * TILE_WIDTH];
     }
     const node = async (number: number) => {
-      const at = (number % WIDTH) * HASH_LENGTH;
+      const at = (number % TILE_WIDTH) * HASH_LENGTH;
       return (await this.tile(level, number, Math.floor(this.log.size / span))).slice(at, at + HASH_LENGTH);
     };
     return 2 ** Math.round(Math.log2(to - from)) === to - from
@@ -51,11 +51,11 @@ export class Tiles {
 
   /** Fetches the tile that contains item `number` of a level with `items` items. */
   private async tile(level: number | "entries", number: number, items: number): Promise<Uint8Array<ArrayBuffer>> {
-    const index = Math.floor(number / WIDTH);
+    const index = Math.floor(number / TILE_WIDTH);
     const digits = String(index);
     const groups = digits.padStart(Math.ceil(digits.length / 3) * 3, "0").replace(/\d{3}(?=\d)/g, "x$&/");
-    const width = items - index * WIDTH;
-    const path = `tile/${level}/${groups}${width < WIDTH ? `.p/${width}` : ""}`;
+    const width = items - index * TILE_WIDTH;
+    const path = `tile/${level}/${groups}${width < TILE_WIDTH ? `.p/${width}` : ""}`;
     if (this.last?.path !== path) {
       // The origin busts the cache: browsers keep full tiles for a year, but a restore changes tiles and origin.
       const response = await fetchLog(`${path}?origin=${encodeURIComponent(this.log.origin)}`);

@@ -7,16 +7,16 @@ import { type Checkpoint, parseCheckpoint, toBase64 } from "./note";
 import { Tiles } from "./public-log";
 import { rootOf } from "./tree";
 
-const NAME = "log-checkpoint";
+const STORAGE_KEY = "log-checkpoint";
 
 export type LogFault = "forked" | "stale" | "restored";
 
 export function rememberedNote(): string | null {
-  return deviceStorage.getItem(NAME);
+  return deviceStorage.getItem(STORAGE_KEY);
 }
 
 export function forgetCheckpoint(): void {
-  deviceStorage.removeItem(NAME);
+  deviceStorage.removeItem(STORAGE_KEY);
 }
 
 /**
@@ -27,7 +27,7 @@ export async function continueLog(shown: Checkpoint): Promise<LogFault | null> {
   const known = parseCheckpoint(rememberedNote() ?? shown.note);
   const fault = await compareCheckpoints(known, shown);
   if (fault === null) {
-    deviceStorage.setItem(NAME, (known.size <= shown.size ? shown : known).note);
+    deviceStorage.setItem(STORAGE_KEY, (known.size <= shown.size ? shown : known).note);
   }
   return fault;
 }

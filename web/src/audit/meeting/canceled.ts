@@ -12,7 +12,7 @@ export interface CanceledVote {
   by: string | null | undefined;
 }
 
-const FOREIGN: unknown[] = ["RESULT", "NOTICE", "OFFICERS", "OPENED", "AMENDED", "MINUTES"];
+const FORBIDDEN_KINDS: unknown[] = ["RESULT", "NOTICE", "OFFICERS", "OPENED", "AMENDED", "MINUTES"];
 
 export function checkCanceled(
   archive: Archive,
@@ -26,7 +26,7 @@ export function checkCanceled(
     published.kind === "PUBLISHED" &&
       published.meetingId === meetingId &&
       [of("PUBLISHED"), of("CANCELED")].every(({ length }) => length === 1) &&
-      !records.some(({ fields }) => FOREIGN.includes(fields.kind)) &&
+      !records.some(({ fields }) => FORBIDDEN_KINDS.includes(fields.kind)) &&
       !archive.has("result.json") &&
       !archive.has("readme.html"),
     "votes",

@@ -50,8 +50,8 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const sentOnline = without(senders, textsOf(records.first("PAPER").voters));
   const there = (lines: Journal) => [...sentOnline, ...replay(lines, start, end).there].filter((id) => own.has(id));
   const atEnd = there(known("ATTENDED", ({ at }) => microsOf(at) <= end));
-  const now = there(known("ATTENDED"));
-  const late = [...without(atEnd, now), ...without(now, atEnd)];
+  const presentNow = there(known("ATTENDED"));
+  const late = [...without(atEnd, presentNow), ...without(presentNow, atEnd)];
   const present = (people: readonly string[]) => weigh(vote, withGivers(vote, people));
 
   const all = new Set([...withGivers(vote, late), ...parts.flatMap(([, members]) => members)]);

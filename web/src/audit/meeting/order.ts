@@ -41,7 +41,7 @@ export function breachOf(steps: readonly Step[]): Breach | null {
     } else if ((step.kind === "notice") !== (i === 0) || (i === 1 && second?.kind !== "officers")) {
       return "NOT_NOTICED";
     } else {
-      const breach = steps[i - 1]?.kind === "minutes" ? "FINISHED" : take(step, votes, isPostal);
+      const breach = steps[i - 1]?.kind === "minutes" ? "FINISHED" : applyStep(step, votes, isPostal);
       if (breach) {
         return breach;
       }
@@ -50,7 +50,7 @@ export function breachOf(steps: readonly Step[]): Breach | null {
   return null;
 }
 
-function take(step: Step, votes: Map<string, Vote>, isPostal: boolean): Breach | null {
+function applyStep(step: Step, votes: Map<string, Vote>, isPostal: boolean): Breach | null {
   if (step.kind === "corrected") {
     const all = isPostal ? [] : [...votes.values()];
     return unlessEnded(all) ?? (all.some(hasDecided) ? "MEETING_VOTED" : null);

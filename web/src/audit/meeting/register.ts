@@ -19,8 +19,8 @@ export function markOtherRegisters(votes: readonly MeetingVote[]): void {
     }
   }
   markExcludedWeights(votes.filter((vote) => !countsHeads(vote)));
-  mark(votes, false, unchanged);
-  mark(
+  markChangedVoters(votes, false, unchanged);
+  markChangedVoters(
     votes.filter((vote) => !countsHeads(vote)),
     true,
     unchanged,
@@ -55,7 +55,7 @@ function surplus(one: MeetingVote, { records, excluded }: MeetingVote): bigint {
  *
  * @param unchanged the votes whose new voters can only be invitees who have accepted
  */
-function mark(votes: readonly MeetingVote[], isOfWeights: boolean, unchanged: ReadonlySet<MeetingVote>): void {
+function markChangedVoters(votes: readonly MeetingVote[], isOfWeights: boolean, unchanged: ReadonlySet<MeetingVote>): void {
   let before = new Map<string, bigint>();
   let alwaysExcluded = votes[0]?.excluded ?? [];
   for (const vote of votes) {

@@ -100,7 +100,7 @@ async function checkMeeting(archive: Archive, findings: Findings, run: RunOption
   const records = logged.map(({ fields }) => fields);
   const [first = {}, minutes = {}] = [records[0], records.at(-1)];
   const notice = records.filter(isCorrection).at(-1) ?? first;
-  const read: VerifiedMeeting = {
+  const meeting: VerifiedMeeting = {
     ...signed,
     id,
     title: String(notice.title ?? ""),
@@ -122,25 +122,25 @@ async function checkMeeting(archive: Archive, findings: Findings, run: RunOption
   if (findings.require(hasValidOrder, "entries")) {
     findings.require((await sha256Hex(await archive.text("journal.jsonl"))) === minutes.journalHash, "minutes");
     findings.require((await sha256Hex(await archive.text("notes.json"))) === minutes.notesHash, "minutes");
-    await replayRecords(archive, records, read, findings, run);
-    checkOrder(logged, entries, read.spans, findings);
+    await replayRecords(archive, records, meeting, findings, run);
+    checkOrder(logged, entries, meeting.spans, findings);
     findings.require(
-      archive.votes.every((voteId) => voteId !== id && read.entries.has(voteId)),
+      archive.votes.every((voteId) => voteId !== id && meeting.entries.has(voteId)),
       "votes",
     );
     if (archive.has("readme.html")) {
-      const decided = read.votes.map(({ shown }) => shown);
-      findings.require((await archive.text("readme.html")) === pageOfMeeting(read.title, decided), "page");
+      const decided = meeting.votes.map(({ shown }) => shown);
+      findings.require((await archive.text("readme.html")) === pageOfMeeting(meeting.title, decided), "page");
     }
   }
-  return read;
+  return meeting;
 }
 
 /** Replays corrections, amendments and votes in their order, and checks each against the terms then in force. */
 async function replayRecords(
   archive: Archive,
   records: readonly Fields[],
-  read: VerifiedMeeting,
+  meeting: VerifiedMeeting,
   findings: Findings,
   { onProgress, isQuick }: RunOptions,
 ): Promise<void> {
@@ -155,7 +155,7 @@ async function replayRecords(
   );
   for (const [done, step] of steps.entries()) {
     if (isCorrection(step)) {
-      read.corrections.push(checkCorrection(notice, step, findings));
+      meeting.corrections.push(checkCorrection(notice, step, findings));
       notice = step;
       // At an in-person meeting, corrections come before any decision, so the agenda can be rebuilt.
       items = step.form === "POSTAL" ? items : agendaOf(step, findings);
@@ -168,22 +168,22 @@ async function replayRecords(
       item.amended(step, inForce.chairs[0]);
       continue;
     }
-    const vote = await checkVote(archive, String(step.voteId), read, findings, {
+    const vote = await checkVote(archive, String(step.voteId), meeting, findings, {
       onProgress: (part) => onProgress((done + part) / steps.length),
       isQuick,
     });
     if (vote === null) {
       item.canceled();
     } else {
-      read.votes.push({ ...vote, number: item.number, statement: null });
+      meeting.votes.push({ ...vote, number: item.number, statement: null });
       checkTerms(vote, !item.isDecided, inForce, findings);
       await item.voted(step, vote);
       checkAgainstJournal(vote, journal, terms.notice.form === "POSTAL", findings);
     }
   }
-  markOtherRegisters(read.votes);
-  read.undecided = [...items.values()].flatMap((item) => item.finish());
-  for (const vote of findings.wrong.size === 0 ? read.votes : []) {
+  markOtherRegisters(meeting.votes);
+  meeting.undecided = [...items.values()].flatMap((item) => item.finish());
+  for (const vote of findings.wrong.size === 0 ? meeting.votes : []) {
     vote.statement = statementInMeeting(vote, deskShares(vote, journal));
   }
 }
@@ -199,31 +199,31 @@ function agendaOf(notice: Fields, findings: Findings): Map<unknown, Item> {
 async function checkVote(
   archive: Archive,
   id: string,
-  read: VerifiedMeeting,
+  meeting: VerifiedMeeting,
   findings: Findings,
   { onProgress, isQuick }: RunOptions,
 ): Promise<MeetingVote | null> {
-  if (!findings.require(!read.entries.has(id) && archive.votes.includes(id), "votes", id)) {
+  if (!findings.require(!meeting.entries.has(id) && archive.votes.includes(id), "votes", id)) {
     return null;
   }
   const zip = new Blob([await archive.bytes(`${id}.zip`)]);
   const nested = await Archive.open(zip);
-  const entries = await checkEntries(nested, id, read.checkpoint, findings);
-  read.entries.set(id, entries);
-  read.others.push(...nested.others);
+  const entries = await checkEntries(nested, id, meeting.checkpoint, findings);
+  meeting.entries.set(id, entries);
+  meeting.others.push(...nested.others);
   if (!nested.has("vote.json")) {
     const records = await checkLogged(nested, id, entries, findings);
-    read.canceled.push(checkCanceled(nested, records, { id, meetingId: read.id }, findings));
-    read.spans.set(id, spanOf(records, entries, "CANCELED"));
+    meeting.canceled.push(checkCanceled(nested, records, { id, meetingId: meeting.id }, findings));
+    meeting.spans.set(id, spanOf(records, entries, "CANCELED"));
     return null;
   }
   const verified = await verifyArchive(zip, await readVote(zip), onProgress, findings, isQuick);
   const vote = verified.read?.ofMeeting ?? null;
-  const belongsToMeeting = vote?.shown.id === id && vote.records.first("PUBLISHED").meetingId === read.id;
+  const belongsToMeeting = vote?.shown.id === id && vote.records.first("PUBLISHED").meetingId === meeting.id;
   if (belongsToMeeting) {
     const { result } = vote.shown;
-    const isEmpty = decidesNothing(result) && read.notice.form !== "POSTAL";
-    read.spans.set(id, spanOf(vote.records.all, entries, isEmpty ? "EMPTY" : result.sealed ? "SEALED" : "DECIDED"));
+    const isEmpty = decidesNothing(result) && meeting.notice.form !== "POSTAL";
+    meeting.spans.set(id, spanOf(vote.records.all, entries, isEmpty ? "EMPTY" : result.sealed ? "SEALED" : "DECIDED"));
   }
   return findings.require(belongsToMeeting, "votes", id) ? vote : null;
 }

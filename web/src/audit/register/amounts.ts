@@ -6,7 +6,7 @@ const WITH_POINT = /^(\d{1,60}|[1-9]\d{0,2}([, '’]\d{3}){1,20})(\.\d{1,60})?$/
 
 /** Parses a column of weights. Infers from the whole column whether the decimal mark is a point or a comma. */
 export function readAmounts(rows: readonly Row[], column: number): string[] {
-  const texts = rows.map(({ cells }) => western(cells[column] ?? ""));
+  const texts = rows.map(({ cells }) => toAsciiDigits(cells[column] ?? ""));
   const withPoint = texts.map(read);
   const withComma = texts.map((text) => read(text.replace(/[.,]/g, (mark) => (mark === "." ? "," : "."))));
   const [pointFails, commaFails] = [withPoint.indexOf(""), withComma.indexOf("")];
@@ -42,7 +42,7 @@ function read(text: string): string {
 
 const shortest = (whole: string, decimals: string) => `${BigInt(whole)}.${decimals}`.replace(/\.?0*$/, "");
 
-function western(text: string): string {
+function toAsciiDigits(text: string): string {
   return text
     .normalize("NFKC")
     .replace(/[٠-٩]/g, (digit) => String(digit.charCodeAt(0) - 0x660))

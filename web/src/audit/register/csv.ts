@@ -29,24 +29,24 @@ export function decode(file: Uint8Array): string {
   }
 }
 
-export function rowsOf(file: string, separator: string, most = Number.POSITIVE_INFINITY): Row[] {
+export function rowsOf(file: string, separator: string, maxRows = Number.POSITIVE_INFINITY): Row[] {
   const text = `${file.replace(INVISIBLE, "").replace(/\r+\n|\r/g, "\n")}\n`;
   const rows: Row[] = [];
   let row: Row = { line: 1, cells: [] };
   let [cell, isQuoted, line] = ["", false, 1];
-  for (let at = 0; at < text.length && rows.length < most; at++) {
-    const next = text.charAt(at);
-    line += next === "\n" ? 1 : 0;
-    if (next === '"' && isQuoted && text[at + 1] === '"') {
+  for (let at = 0; at < text.length && rows.length < maxRows; at++) {
+    const character = text.charAt(at);
+    line += character === "\n" ? 1 : 0;
+    if (character === '"' && isQuoted && text[at + 1] === '"') {
       cell += text[at++];
-    } else if (next === '"' && (isQuoted || cell.trim() === "")) {
+    } else if (character === '"' && (isQuoted || cell.trim() === "")) {
       isQuoted = !isQuoted;
-    } else if (isQuoted || (next !== separator && next !== "\n")) {
-      cell += next;
+    } else if (isQuoted || (character !== separator && character !== "\n")) {
+      cell += character;
     } else {
       row.cells.push(unwrap(cell.trim()));
       cell = "";
-      if (next === "\n") {
+      if (character === "\n") {
         rows.push(...(row.cells.some(Boolean) ? [row] : []));
         row = { line, cells: [] };
       }

@@ -26,7 +26,7 @@ export const isAsked = (bar: Bar | undefined): bar is Bar => !!bar && (bar.compa
 /** Null for systems in which a ballot does not simply add its weight to totals. */
 export function marginOf(result: ResultDocument, rules: Rules): Margin | null {
   const { quorum } = result;
-  const weights = result.outcome === "NO_QUORUM" ? [] : ofCount(result, rules);
+  const weights = result.outcome === "NO_QUORUM" ? [] : countMargins(result, rules);
   if (weights === null || (result.sealed && quorum.holds)) {
     return null;
   }
@@ -57,27 +57,27 @@ export function reaches({ weight, members }: Share, margin: Margin | null): bool
   );
 }
 
-function ofCount(result: ResultDocument, rules: Rules): bigint[] | null {
+function countMargins(result: ResultDocument, rules: Rules): bigint[] | null {
   if (result.sealed || rules.survey || rules.defaultOption?.quorum || rules.defaultOption?.majorities) {
     return null;
   }
   if (result.system === "basic") {
-    return ofMotion(result);
+    return motionMargins(result);
   }
   if (result.system === "single-choice" || result.system === "approval") {
-    return ofOptions(result, noneOption(rules, result.scores.length));
+    return optionMargins(result, noneOption(rules, result.scores.length));
   }
   return result.system === "optimistic" ? [] : null;
 }
 
-function ofMotion({ approval, minimumApproval, veto, scores }: ResultDocument): bigint[] {
+function motionMargins({ approval, minimumApproval, veto, scores }: ResultDocument): bigint[] {
   const distances = [approval, minimumApproval, veto].filter(isAsked).map((bar) => distance(bar));
   // Nothing passes without weight in favour, even if every threshold holds.
   const inFavour = roundedUp(BigInt(scores[0]?.score ?? 0), 1n);
   return !isAsked(approval) || approval.holds ? [...distances, inFavour] : distances;
 }
 
-function ofOptions(result: ResultDocument, none: number | null): bigint[] {
+function optionMargins(result: ResultDocument, none: number | null): bigint[] {
   const { winners, election, approval, minimumApproval, eligible } = result;
   const scores = result.scores
     .filter(({ choice }) => !eligible.withdrawn?.includes(choice))

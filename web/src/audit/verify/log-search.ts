@@ -10,7 +10,7 @@ import type { Entries } from "./entries";
 import type { Findings } from "./findings";
 
 /** The number of entries read on each side of the vote's own: about 800 kB. */
-const AROUND = 16_384;
+const SEARCH_MARGIN = 16_384;
 const NO_PROPOSAL = "00000000-0000-0000-0000-000000000000";
 
 /**
@@ -23,7 +23,7 @@ export async function searchLog(
   { checkpoint, entries, keys }: { checkpoint: Checkpoint; entries: Entries; keys: readonly string[] },
   findings: Findings,
   onProgress: (part: number) => void,
-  around = AROUND,
+  around = SEARCH_MARGIN,
 ): Promise<boolean> {
   const live = await fetchCheckpoint();
   const published = await fetchKeys();

@@ -8,12 +8,12 @@ export function isValidChoice(choice: unknown, options: number, { system, method
   const isSet = (all: unknown): all is number[] =>
     Array.isArray(all) && all.every(isOption) && new Set(all).size === all.length;
 
-  const arePoints = (mostEach: number, mostTogether: number) => {
+  const arePoints = (maxEach: number, maxTotal: number) => {
     const given = choice?.constructor === Object ? Object.entries(choice as object) : [];
     const sum = given.reduce((all, [, points]) => all + points, 0);
     const isAllowed = ([option, points]: [string, number]) =>
       /^[1-9]\d*$/.test(option) && isOption(Number(option)) && Number.isInteger(points) && points >= 0;
-    return given.every((one) => isAllowed(one) && one[1] <= mostEach) && sum > 0 && sum <= mostTogether;
+    return given.every((one) => isAllowed(one) && one[1] <= maxEach) && sum > 0 && sum <= maxTotal;
   };
 
   const isRanking = (allows: { several: boolean; empty: boolean; again: boolean }) => {

@@ -123,7 +123,7 @@ export async function verifyArchive(
   try {
     const archive = await Archive.open(source);
     const read = await check(archive, vote, findings, onProgress, isQuick);
-    const statement = findings.wrong.size === 0 && !vote.isUnopened ? await state(archive, vote, read) : null;
+    const statement = findings.wrong.size === 0 && !vote.isUnopened ? await buildStatement(archive, vote, read) : null;
     return { findings, read: { ...read, statement }, anchor: null };
   } catch {
     findings.require(false, "unreadable");
@@ -131,7 +131,7 @@ export async function verifyArchive(
   }
 }
 
-async function state(
+async function buildStatement(
   archive: Archive,
   vote: ShownVote,
   { ofMeeting, scale, admitted, signings }: Omit<VerifiedVote, "statement">,

@@ -14,11 +14,11 @@ export interface FileAccess {
 /** `SpaceFilesProvider` sets it. */
 export const FileAccessContext = createContext<FileAccess>({});
 
-const OPEN = new Store<FileUrl | null>(null);
+const NO_SIGNED_URL = new Store<FileUrl | null>(null);
 
 /** The URL of a file; null while its signed URL is loading. */
 export function useFileUrl(key: string, folder: "images" | "files"): FileUrl | null {
   const { addressOf } = useContext(FileAccessContext);
-  const signed = useStore(addressOf?.(key) ?? OPEN);
+  const signed = useStore(addressOf?.(key) ?? NO_SIGNED_URL);
   return addressOf ? signed : { path: `/${folder}/${key}`, query: "" };
 }

@@ -8,14 +8,14 @@ export interface PictureShape {
   colour: string;
 }
 
-const ADDRESS = /^\/(images|files)\/([a-z2-7]{32}(?:-[1-9]\d{0,4}x[1-9]\d{0,4}-[\da-f]{6})?)$/;
+const FILE_URL = /^\/(images|files)\/([a-z2-7]{32}(?:-[1-9]\d{0,4}x[1-9]\d{0,4}-[\da-f]{6})?)$/;
 const SHAPE = /-(\d+)x(\d+)-([\da-f]{6})$/;
 /** The widths that each picture has, if it is that wide. */
 const WIDTHS = [400, 800, 1600] as const;
 
 /** The key in the URL of an uploaded file; null for all other URLs. */
 export function fileKeyOf(address: string): string | null {
-  return ADDRESS.exec(address)?.[2] ?? null;
+  return FILE_URL.exec(address)?.[2] ?? null;
 }
 
 /** Null for documents. */

@@ -75,11 +75,11 @@ export function Form({
     if (form.current === null || isSending) {
       return;
     }
-    const missing = validate(form.current);
-    setErrors(missing);
+    const invalidFields = validate(form.current);
+    setErrors(invalidFields);
     setCorrected(false);
     setProblem(null);
-    if (missing.length > 0) {
+    if (invalidFields.length > 0) {
       return;
     }
     setSending(true);
@@ -90,11 +90,11 @@ export function Form({
         removeDraft(draft);
       }
     } catch (failure) {
-      const refused = failure as DisplayError;
+      const error = failure as DisplayError;
       const names = new Set([...form.current.elements].map((element) => element.getAttribute("name")));
-      const known = (refused.fields ?? []).filter(({ field }) => names.has(field));
-      setErrors(known.map((one) => ({ name: one.field, message: describeFieldError(one) })));
-      setProblem(known.length > 0 ? null : refused);
+      const fieldProblems = (error.fields ?? []).filter(({ field }) => names.has(field));
+      setErrors(fieldProblems.map((one) => ({ name: one.field, message: describeFieldError(one) })));
+      setProblem(fieldProblems.length > 0 ? null : error);
     } finally {
       setSending(false);
     }
@@ -130,7 +130,7 @@ export function Form({
 
 /** Each error as a link to its field. */
 function ErrorLinks({ of, form }: { of: readonly FieldError[]; form: HTMLFormElement | null }) {
-  const go = (event: Event, name: string) => {
+  const focusField = (event: Event, name: string) => {
     event.preventDefault();
     form?.querySelector<HTMLElement>(`[name="${CSS.escape(name)}"]`)?.focus();
   };
@@ -138,7 +138,7 @@ function ErrorLinks({ of, form }: { of: readonly FieldError[]; form: HTMLFormEle
     <ul>
       {of.map(({ name, message }) => (
         <li key={name}>
-          <a href={`#${name}`} onClick={(event) => go(event, name)}>
+          <a href={`#${name}`} onClick={(event) => focusField(event, name)}>
             {labelOf(form, name)} {message}
           </a>
         </li>
@@ -217,8 +217,8 @@ function useFormDraft(form: { current: HTMLFormElement | null }, draft: string |
       const names = new Set(controls(element).flatMap((one) => (isSecret(one) ? [] : one.name)));
       return Object.fromEntries(Object.entries(typed).filter(([name]) => names.has(name)));
     };
-    const keep = () => writeDraftDebounced(draft, read);
-    element.addEventListener("input", keep);
-    return () => element.removeEventListener("input", keep);
+    const saveDraft = () => writeDraftDebounced(draft, read);
+    element.addEventListener("input", saveDraft);
+    return () => element.removeEventListener("input", saveDraft);
   }, [form, draft]);
 }

@@ -36,7 +36,7 @@ export function SearchField({ label, value, onSearch, isExact = false, status }:
     sent.current = field.current?.value.trim() ?? "";
     onSearch(sent.current);
   };
-  const wait = () => {
+  const scheduleSearch = () => {
     clearTimeout(timer.current);
     timer.current = setTimeout(search, DEBOUNCE);
   };
@@ -61,7 +61,7 @@ export function SearchField({ label, value, onSearch, isExact = false, status }:
           placeholder={label}
           defaultValue={value}
           maxLength={100}
-          onInput={isExact ? undefined : wait}
+          onInput={isExact ? undefined : scheduleSearch}
         />
         {isExact && (
           <button type="submit" class="button">

@@ -26,8 +26,8 @@ function SizedPicture({ of, alt, sizes, shape }: Props & { shape: PictureShape }
   // Keep the URL that has loaded, so that a renewed signature does not load the picture again.
   const [loaded, setLoaded] = useState<FileUrl | null>(null);
   const [failed, setFailed] = useState("");
-  const now = useFileUrl(of, "images");
-  const address = loaded ?? now;
+  const currentUrl = useFileUrl(of, "images");
+  const address = loaded ?? currentUrl;
   const source = address && pictureUrl(800, address);
   const { frame, priority, onSettled } = useImageLoadOrder(address !== null);
   const { width, height, colour } = shape;

@@ -30,7 +30,7 @@ interface Props {
 export function MarkdownEditor({ value, onChange, rows = 10, ...field }: Props) {
   const root = useRef<HTMLDivElement>(null);
   const [isPreview, setPreview] = useState(false);
-  const put = (kind: FormatKind) => {
+  const insertFormat = (kind: FormatKind) => {
     const area = root.current?.querySelector("textarea");
     if (!area) {
       return;
@@ -65,7 +65,7 @@ export function MarkdownEditor({ value, onChange, rows = 10, ...field }: Props) 
               class="icon-button"
               aria-label={text(kind)}
               title={text(kind)}
-              onClick={() => put(kind)}
+              onClick={() => insertFormat(kind)}
             >
               <Icon name={icon} />
             </button>

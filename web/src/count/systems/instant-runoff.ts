@@ -58,10 +58,10 @@ function toResult(
   rounds: Round[],
 ): RunoffResult {
   const scores = new Map(standing);
-  const most = standing.get(leaders[0] ?? 0) ?? Ratio.ZERO;
-  const sharing = leaders.length > 1 ? ties.finalTie(leaders, most) : leaders;
+  const maxWeight = standing.get(leaders[0] ?? 0) ?? Ratio.ZERO;
+  const sharing = leaders.length > 1 ? ties.finalTie(leaders, maxWeight) : leaders;
   for (const option of sharing) {
-    scores.set(option, most);
+    scores.set(option, maxWeight);
   }
   return { scores: optionNumbers(options).map((option) => scores.get(option) ?? Ratio.ZERO), leaders: sharing, rounds };
 }
@@ -80,9 +80,9 @@ function leadersOf(standing: RoundWeights, { method }: Rules): number[] {
 }
 
 function optionsToEliminate(standing: RoundWeights, { method }: Rules, ties: TieBreaker) {
-  const asked = (method?.leaveFirst ?? []).filter((option) => standing.has(option)).sort((a, b) => a - b);
-  if (asked.length > 0) {
-    return { leaving: asked, tieBreak: undefined };
+  const forced = (method?.leaveFirst ?? []).filter((option) => standing.has(option)).sort((a, b) => a - b);
+  if (forced.length > 0) {
+    return { leaving: forced, tieBreak: undefined };
   }
   const together = method?.elimination === "BATCH" ? batchToEliminate(standing, method.stop === "TWO_LEFT") : [];
   const last = lowestOptions(standing);

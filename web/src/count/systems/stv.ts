@@ -72,24 +72,24 @@ export class StvCount {
   private isOverAfterRound(): boolean {
     const standing = this.standing();
     const shown: RoundWeights = new Map([...this.held, ...standing]);
-    let now = this.reaching(standing, this.quota);
-    let isLast = this.elected.length + now.length === this.seats;
+    let newlyElected = this.reaching(standing, this.quota);
+    let isLast = this.elected.length + newlyElected.length === this.seats;
     if (!isLast && this.elected.length + this.hopeful.size <= this.seats) {
       // There are seats for all that are left, so they need no quota.
-      now = this.reaching(standing, null);
+      newlyElected = this.reaching(standing, null);
       isLast = true;
     }
-    for (const option of now) {
+    for (const option of newlyElected) {
       this.elect(option);
     }
     if (isLast) {
-      this.log.record(shown, { elected: now });
+      this.log.record(shown, { elected: newlyElected });
       return true;
     }
     if (this.surpluses.size === 0) {
-      return this.eliminate(shown, now);
+      return this.eliminate(shown, newlyElected);
     }
-    this.transfer(shown, now);
+    this.transfer(shown, newlyElected);
     return false;
   }
 
@@ -119,11 +119,11 @@ export class StvCount {
   private transfer(shown: RoundWeights, elected: number[]): void {
     const weightWon = (option: number) => this.won.get(option) ?? Ratio.ZERO;
     const waiting = [...this.surpluses.keys()].sort((a, b) => a - b);
-    const most = maxRatio(waiting.map(weightWon));
-    const tied = waiting.filter((option) => weightWon(option).equals(most));
+    const maxWeight = maxRatio(waiting.map(weightWon));
+    const tied = waiting.filter((option) => weightWon(option).equals(maxWeight));
     const { option, by } = this.ties.winner(tied);
-    const surplus = most.minus(this.quota);
-    const share = surplus.dividedBy(most);
+    const surplus = maxWeight.minus(this.quota);
+    const share = surplus.dividedBy(maxWeight);
     this.log.record(shown, {
       elected,
       transfer: { choice: option, surplus: surplus.toString(), share: share.toString() },

@@ -2,12 +2,12 @@ import type { RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 
 /** Blocks the form's submit while a file has not been inserted yet. */
-export function useBlockSubmit(container: RefObject<HTMLElement>, isOpen: boolean, remind: () => void): void {
+export function useBlockSubmit(container: RefObject<HTMLElement>, isBlocked: boolean, remind: () => void): void {
   const latest = useRef(remind);
   latest.current = remind;
   useEffect(() => {
     const form = container.current?.closest("form");
-    if (!form || !isOpen) {
+    if (!form || !isBlocked) {
       return;
     }
     const stop = (event: Event) => {
@@ -17,5 +17,5 @@ export function useBlockSubmit(container: RefObject<HTMLElement>, isOpen: boolea
     };
     form.addEventListener("submit", stop, { capture: true });
     return () => form.removeEventListener("submit", stop, { capture: true });
-  }, [container, isOpen]);
+  }, [container, isBlocked]);
 }

@@ -27,20 +27,20 @@ export function InvitationLink({ link, token }: LinkProps) {
   const user = useStore(account);
   // The handle of the new member, once the invitation is accepted.
   const [member, setMember] = useState<string | null>(null);
-  const [isAnother, setAnother] = useState(false);
+  const [wantsNewAccount, setWantsNewAccount] = useState(false);
   const [isNotMine, setNotMine] = useState(false);
   if (member !== null) {
     return <JoinedPage link={link} handle={member} />;
   }
-  const joinAsHolder = async () => {
+  const joinAsInvitee = async () => {
     await api
       .post("/api/v1/links/{token}", { path: { token }, body: {} })
-      .then(() => setMember(handle ?? ""), goOnByLink);
+      .then(() => setMember(handle ?? ""), openPersonalLink);
   };
   const joinAsMe = async () => {
     await api
       .post("/api/v1/invitation-links/{token}", { path: { token } })
-      .then(() => setMember(account.value?.handle ?? ""), goOnByLink);
+      .then(() => setMember(account.value?.handle ?? ""), openPersonalLink);
   };
   const next = mailedProposalPath();
   const address = <bdi>{link.address}</bdi>;
@@ -65,7 +65,7 @@ export function InvitationLink({ link, token }: LinkProps) {
           <>
             <p>{text.with("join.account", { address })}</p>
             <p class="row">
-              <ActionButton kind="primary" onPress={joinAsHolder}>
+              <ActionButton kind="primary" onPress={joinAsInvitee}>
                 {text("join.do")}
               </ActionButton>
             </p>
@@ -77,14 +77,14 @@ export function InvitationLink({ link, token }: LinkProps) {
             onJoin={joinAsMe}
             onReject={() => setNotMine(true)}
           />
-        ) : user !== null && !isAnother ? (
+        ) : user !== null && !wantsNewAccount ? (
           <>
             <p>{text.with("join.other", { address })}</p>
             <p class="row">
               <ActionButton kind="primary" onPress={joinAsMe}>
                 {text("join.as", { name: user.displayName })}
               </ActionButton>
-              <button type="button" class="button" onClick={() => setAnother(true)}>
+              <button type="button" class="button" onClick={() => setWantsNewAccount(true)}>
                 {text("join.new")}
               </button>
             </p>
@@ -93,8 +93,8 @@ export function InvitationLink({ link, token }: LinkProps) {
           <NewAccountForm
             link={link}
             token={token}
-            onSubmit={() => setAnother(true)}
-            onFail={() => setAnother(user !== null)}
+            onSubmit={() => setWantsNewAccount(true)}
+            onFail={() => setWantsNewAccount(user !== null)}
             onJoined={setMember}
           />
         )}
@@ -107,7 +107,7 @@ export function InvitationLink({ link, token }: LinkProps) {
  * On `takeover-waits` (the membership cannot move to this account yet), opens the member's personal link from the
  * error. Rethrows other errors.
  */
-function goOnByLink(cause: unknown): Promise<void> {
+function openPersonalLink(cause: unknown): Promise<void> {
   const links =
     cause instanceof Problem && cause.code === "takeover-waits" ? (cause.extensions["links"] as string[]) : [];
   const mailedId = mailedProposalPath()?.slice(3, 39);

@@ -50,14 +50,14 @@ function NextStep({ link }: { link: Schemas["Link"] }) {
   const { space = "", spaceId, slug } = link.words;
   const { data, problem } = useGet("/api/v1/users/me/pending-votes", { query: { limit: 100 } });
   const pending = data?.items.find((vote) => vote.spaceId === spaceId);
-  const waiting = mailedProposalPath() ?? (pending && `/p/${pending.proposalId}#vote`);
+  const nextPath = mailedProposalPath() ?? (pending && `/p/${pending.proposalId}#vote`);
   useEffect(() => {
-    if (waiting !== undefined) {
+    if (nextPath !== undefined) {
       toast(text("joined", { space }));
-      void navigate(waiting, { replace: true });
+      void navigate(nextPath, { replace: true });
     }
-  }, [waiting, space]);
-  if (waiting !== undefined || (data === null && problem === null)) {
+  }, [nextPath, space]);
+  if (nextPath !== undefined || (data === null && problem === null)) {
     return <Skeleton rows={1} lines={3} />;
   }
   return (

@@ -33,21 +33,21 @@ function TokenGate(props: Props) {
 function OpenedLink({ meetingId, token, children }: Props & { token: string }) {
   const { opened, problem, retry } = useOpenedLink(meetingId, token);
   const user = useStore(account);
-  const wanted = opened && opened.grant.voter.id !== user?.id ? opened.access : null;
+  const neededAccess = opened && opened.grant.voter.id !== user?.id ? opened.access : null;
   const [inUse, setInUse] = useState<LinkAccess | null>(null);
   useMailLanguage(opened?.grant.voter.locale);
   useLayoutEffect(() => {
-    linkAccess.set(wanted);
-    setInUse(wanted);
+    linkAccess.set(neededAccess);
+    setInUse(neededAccess);
     return () => linkAccess.set(null);
-  }, [wanted]);
+  }, [neededAccess]);
   if (isRefusal(problem)) {
     return <EndedLink />;
   }
-  if (opened === null || inUse !== wanted) {
+  if (opened === null || inUse !== neededAccess) {
     return <LoadingLink problem={problem} reload={retry} />;
   }
-  return <Fragment key={String(wanted === null)}>{children(wanted && opened.grant)}</Fragment>;
+  return <Fragment key={String(neededAccess === null)}>{children(neededAccess && opened.grant)}</Fragment>;
 }
 
 /** Retries until the server answers. Later it reports only refusals, because the page handles network errors. */

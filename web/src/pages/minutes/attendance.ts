@@ -21,10 +21,10 @@ export function attendance(
   participants: readonly Participant[] | null,
   namesOnly: boolean,
 ): Block[] {
-  const one = unitWeight(proposal);
+  const weightOfOneVote = unitWeight(proposal);
   const unit = proposal.weightUnit ?? text("weight");
   const people = (count: string, weight: string) =>
-    BigInt(weight) === BigInt(count) * one
+    BigInt(weight) === BigInt(count) * weightOfOneVote
       ? formatNumber(count)
       : text("people", { number: formatNumber(count), unit, weight: formatAmount(weight, proposal) });
   const represented = eligible.represented ?? participants?.filter(({ proxies }) => proxies.length > 0).length;
@@ -43,12 +43,12 @@ export function attendance(
       { type: "HEADING", text: text("attendance") },
       { type: "FACTS", rows },
     ]),
-    ...(participants ? roll(participants, proposal, unit, namesOnly) : paragraphs(text("too-many"))),
+    ...(participants ? participantList(participants, proposal, unit, namesOnly) : paragraphs(text("too-many"))),
   ];
   return (participants?.length ?? 0) <= MAX_ROWS_ON_A_PAGE ? together(blocks) : blocks;
 }
 
-function roll(
+function participantList(
   participants: readonly Participant[],
   proposal: Schemas["Proposal"],
   unit: string,

@@ -48,7 +48,7 @@ function VoteChoice({ spaceId }: { spaceId: string }) {
   const [chosen, choose] = useState<readonly string[]>([]);
   const [details, setDetails] = useState({ place: "", chair: "", secretary: "", withNames: true });
   const toggle = (id: string) => choose(chosen.includes(id) ? chosen.filter((one) => one !== id) : [...chosen, id]);
-  const saving = (format: Schemas["DocumentFormat"]) => ({
+  const saveButtonProps = (format: Schemas["DocumentFormat"]) => ({
     onPress: async () => (await import("./save-minutes")).saveMinutes(spaceId, chosen, details, format),
     errorText: ({ code }: { code?: string | undefined }) => (code === "payload-too-large" ? text("too-long") : null),
   });
@@ -102,11 +102,11 @@ function VoteChoice({ spaceId }: { spaceId: string }) {
       </PagedList>
       {chosen.length > 0 && (
         <div class="row minutes-bar">
-          <ActionButton kind="primary" {...saving("PDF")}>
+          <ActionButton kind="primary" {...saveButtonProps("PDF")}>
             <Icon name="download" />
             {text("save", { number: chosen.length })}
           </ActionButton>
-          <ActionButton {...saving("DOCX")}>{text("save.docx")}</ActionButton>
+          <ActionButton {...saveButtonProps("DOCX")}>{text("save.docx")}</ActionButton>
           {chosen.length === MAX_VOTES && <span role="status">{text("most", { number: MAX_VOTES })}</span>}
         </div>
       )}

@@ -10,7 +10,7 @@ import { rankedScores, type TallyViewModel } from "../../results/view-model";
 import type { Table } from "./blocks";
 
 const text = messages<typeof import("../../i18n/result.en.json")>("result");
-const own = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
+const minutesText = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
 /** With more options, the table of pairwise comparisons would fill pages, so only the scores are shown. */
 const MAX_DUEL_OPTIONS = 20;
@@ -55,14 +55,14 @@ function electionTable({ winners, eligible, election }: ResultDocument, model: T
       return "–";
     }
     if (eligible.withdrawn?.includes(choice)) {
-      return own("withdrawn");
+      return minutesText("withdrawn");
     }
-    return own(winners.includes(choice) ? "yes" : election?.secondRound?.includes(choice) ? "second-round" : "no");
+    return minutesText(winners.includes(choice) ? "yes" : election?.secondRound?.includes(choice) ? "second-round" : "no");
   };
   const scores = rankedScores(model);
   const [head = [], ...rows] = scoreTable({ ...model, scores });
   return [
-    [own("candidate"), ...head.slice(1), own("elected")],
+    [minutesText("candidate"), ...head.slice(1), minutesText("elected")],
     ...scores.map(({ choice }, i) => [...(rows[i] ?? []), fate(choice)]),
   ];
 }
@@ -86,7 +86,7 @@ function roundTable(rounds: NonNullable<ResultDocument["rounds"]>, { scores, sca
 
 function duelTable(pairs: NonNullable<ResultDocument["pairs"]>, { scores, scale }: TallyViewModel): Table {
   return [
-    [own("duels"), ...scores.map(({ label }) => label)],
+    [minutesText("duels"), ...scores.map(({ label }) => label)],
     ...scores.map(({ label }, row) => [
       label,
       ...(pairs[row] ?? []).map((votes, column) => (row === column ? "–" : formatAmount(votes, scale))),
@@ -96,12 +96,12 @@ function duelTable(pairs: NonNullable<ResultDocument["pairs"]>, { scores, scale 
 
 function budgetTable(spending: NonNullable<ResultDocument["spending"]>, { scores, scale }: TallyViewModel): Table {
   return [
-    [text("option"), own("cost"), text("column.votes"), own("funded")],
+    [text("option"), minutesText("cost"), text("column.votes"), minutesText("funded")],
     ...spending.map(({ choice, cost, support, answer }) => [
       scores[choice - 1]?.label ?? "",
       formatNumber(cost),
       formatScore(Ratio.parse(support), scale, 3),
-      own(answer === "FUNDED" ? "yes" : "no"),
+      minutesText(answer === "FUNDED" ? "yes" : "no"),
     ]),
   ];
 }

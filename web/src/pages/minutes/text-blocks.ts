@@ -24,7 +24,7 @@ function blocksOf(tokens: readonly Token[]): Block[] {
   return (tokens as MarkedToken[]).flatMap((token) => {
     switch (token.type) {
       case "heading":
-        return [...paragraphs(plain(token.tokens), "SUBHEADING"), ...picturesIn(token.tokens)];
+        return [...paragraphs(plainText(token.tokens), "SUBHEADING"), ...picturesIn(token.tokens)];
       case "paragraph":
       case "text":
         return inline(token.tokens ?? [token]);
@@ -39,7 +39,7 @@ function blocksOf(tokens: readonly Token[]): Block[] {
       case "table": {
         const rows = [token.header, ...token.rows];
         return [
-          ...tables(rows.map((row) => row.map(({ tokens }) => plain(tokens)))),
+          ...tables(rows.map((row) => row.map(({ tokens }) => plainText(tokens)))),
           ...picturesIn(rows.flat().flatMap(({ tokens }) => tokens)),
         ];
       }
@@ -60,7 +60,7 @@ function inline(tokens: readonly Token[]): Block[] {
   const blocks: Block[] = [];
   let words = "";
   for (const token of tokens) {
-    words += plain([token]);
+    words += plainText([token]);
     const pictures = picturesIn([token]);
     if (pictures.length > 0) {
       blocks.push(...paragraphs(words), ...pictures);
@@ -82,23 +82,23 @@ function picturesIn(tokens: readonly Token[]): Block[] {
   });
 }
 
-function plain(tokens: readonly Token[]): string {
+function plainText(tokens: readonly Token[]): string {
   return (tokens as MarkedToken[]).map(plainToken).join("");
 }
 
 function plainToken(token: MarkedToken): string {
   switch (token.type) {
     case "text":
-      return token.tokens ? plain(token.tokens) : decodeEntities(token.text).replace(/\n/g, " ");
+      return token.tokens ? plainText(token.tokens) : decodeEntities(token.text).replace(/\n/g, " ");
     case "strong":
     case "em":
-      return plain(token.tokens);
+      return plainText(token.tokens);
     case "del":
-      return text("text.struck", { text: plain(token.tokens) });
+      return text("text.struck", { text: plainText(token.tokens) });
     case "image":
       return fileKeyOf(token.href) ? "" : decodeEntities(token.text);
     case "link":
-      return plain(token.tokens) + (/^https?:/.test(token.href) && token.href !== token.text ? ` (${token.href})` : "");
+      return plainText(token.tokens) + (/^https?:/.test(token.href) && token.href !== token.text ? ` (${token.href})` : "");
     default:
       return "text" in token ? token.text : "\n";
   }

@@ -10,17 +10,17 @@ const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 
 export function trust({ proposal, result: { result }, statement, names }: DecidedVote): Block[] {
   const { title, rules, meeting } = proposal;
-  const known = meeting ? statement : statementOf({ title, rules: rules ?? {}, result }, proposal);
+  const verdict = meeting ? statement : statementOf({ title, rules: rules ?? {}, result }, proposal);
   return together([
     { type: "HEADING", text: text("heading") },
-    ...(known
+    ...(verdict
       ? [
           {
             type: "FACTS" as const,
-            rows: fitted([...trustRows(known), ...waiverRows(known, names)].map(({ label, value }) => [label, value])),
+            rows: fitted([...trustRows(verdict), ...waiverRows(verdict, names)].map(({ label, value }) => [label, value])),
           },
-          ...paragraphs(remarksOf(known).join(" ")),
+          ...paragraphs(remarksOf(verdict).join(" ")),
         ]
-      : paragraphs(text(known === null ? "failed" : "in-meeting"))),
+      : paragraphs(text(verdict === null ? "failed" : "in-meeting"))),
   ]);
 }

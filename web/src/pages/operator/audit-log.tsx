@@ -39,7 +39,7 @@ function AuditEntryList({ about }: { about: { userId: string | undefined; spaceI
   const [day, setDay] = useState("");
   const until = day === "" ? undefined : new Date(new Date(`${day}T00:00`).getTime() + 86_400_000).toISOString();
   const entries = useList("/api/v1/operator/audit-log", { query: { ...about, kind: kind || undefined, until } });
-  const isAbout = about.userId !== undefined || about.spaceId !== undefined;
+  const isFiltered = about.userId !== undefined || about.spaceId !== undefined;
   return (
     <>
       <div class="filters">
@@ -51,7 +51,7 @@ function AuditEntryList({ about }: { about: { userId: string | undefined; spaceI
           {text("log.until")}
           <input type="date" value={day} onChange={(event) => setDay(event.currentTarget.value)} />
         </label>
-        {isAbout && (
+        {isFiltered && (
           <a class="button" href="/operator/audit-log">
             {text("log.everything")}
           </a>

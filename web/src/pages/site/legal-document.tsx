@@ -18,14 +18,14 @@ export function LegalDocument({ page }: { page: LegalPage }) {
   return found ? <LegalText title={common(page)} {...found} /> : <NotFoundPage />;
 }
 
-function LegalText({ title, address, language: written }: { title: string; address: string; language: string }) {
+function LegalText({ title, address, language: textLanguage }: { title: string; address: string; language: string }) {
   const body = useSiteText(address);
-  const isForeign = written !== "" && written !== language();
+  const isForeign = textLanguage !== "" && textLanguage !== language();
   return (
-    <Page title={title} lead={isForeign && text("foreign", { language: languageName(written) })} narrow>
+    <Page title={title} lead={isForeign && text("foreign", { language: languageName(textLanguage) })} narrow>
       <Await of={body} fallback={<Skeleton rows={1} lines={3} />}>
         {(markdown) => (
-          <div lang={written || undefined}>
+          <div lang={textLanguage || undefined}>
             <Markdown lines level={2}>
               {withoutTitle(markdown, title)}
             </Markdown>

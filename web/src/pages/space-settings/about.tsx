@@ -53,19 +53,19 @@ function AboutForm({ slug }: { slug: string }) {
   };
   return (
     <Await of={space} fallback={<Skeleton rows={4} />}>
-      {(now) => (
+      {(current) => (
         <>
           <Form action={text("save")} onSubmit={save}>
-            <Field name="name" label={text("about.name")} defaultValue={now.name} required maxLength={100} />
-            <TextArea name="about" label={text("about.text")} defaultValue={now.about} maxLength={2000} />
-            {!now.token && (
+            <Field name="name" label={text("about.name")} defaultValue={current.name} required maxLength={100} />
+            <TextArea name="about" label={text("about.text")} defaultValue={current.about} maxLength={2000} />
+            {!current.token && (
               <>
-                <AccessFields visibility={now.visibility} joining={now.joining} />
-                <StartingWeightField isZero={now.joinWithoutWeight} />
+                <AccessFields visibility={current.visibility} joining={current.joining} />
+                <StartingWeightField isZero={current.joinWithoutWeight} />
                 <ChoiceGroup
                   name="ballotLinks"
                   label={text("about.links")}
-                  value={[now.ballotLinks ? "yes" : "no"]}
+                  value={[current.ballotLinks ? "yes" : "no"]}
                   options={(["yes", "no"] as const).map((value) => ({
                     value,
                     label: text(`about.links.${value}`),
@@ -75,23 +75,23 @@ function AboutForm({ slug }: { slug: string }) {
               </>
             )}
           </Form>
-          {!now.token && <WeightScaleForm space={now} onSave={change} />}
+          {!current.token && <WeightScaleForm space={current} onSave={change} />}
           <Section title={pictures("pictures")}>
             <PictureField
               of="logo"
-              hasPicture={now.logo !== null}
-              spaceId={now.id}
+              hasPicture={current.logo !== null}
+              spaceId={current.id}
               onChange={(logo) => savePicture({ logo })}
             >
-              <SpaceLogo space={now} />
+              <SpaceLogo space={current} />
             </PictureField>
             <PictureField
               of="cover"
-              hasPicture={now.cover !== null}
-              spaceId={now.id}
+              hasPicture={current.cover !== null}
+              spaceId={current.id}
               onChange={(cover) => savePicture({ cover })}
             >
-              <SpaceBanner space={{ ...now, logo: null }} />
+              <SpaceBanner space={{ ...current, logo: null }} />
             </PictureField>
           </Section>
         </>

@@ -34,9 +34,9 @@ function InSpaceZone({ spaceId }: { spaceId: string }) {
 function PeriodLinks({ spaceId, zone }: { spaceId: string; zone: string }) {
   const dayOf = (at: number) => toZonedInput(new Date(at), zone).slice(0, 10);
   const [days, setDays] = useState({ first: dayOf(Date.now() - 365 * DAY), last: dayOf(Date.now()) });
-  const isSound = Object.values(days).every((day) => /^2\d{3}-/.test(day)) && days.first <= days.last;
-  const startOf = (day: string, later = 0) =>
-    toInstant(fromZonedInput(new Date(Date.parse(day) + later).toISOString().slice(0, 16), zone));
+  const isValidPeriod = Object.values(days).every((day) => /^2\d{3}-/.test(day)) && days.first <= days.last;
+  const startOf = (day: string, offsetMillis = 0) =>
+    toInstant(fromZonedInput(new Date(Date.parse(day) + offsetMillis).toISOString().slice(0, 16), zone));
   return (
     <div class="stack">
       <div class="row">
@@ -51,11 +51,11 @@ function PeriodLinks({ spaceId, zone }: { spaceId: string; zone: string }) {
           />
         ))}
       </div>
-      {!isSound && <p class="error">{text("period.wrong")}</p>}
+      {!isValidPeriod && <p class="error">{text("period.wrong")}</p>}
       <AuditorLinks
         spaceId={spaceId}
         zone={zone}
-        scope={isSound ? { from: startOf(days.first), until: startOf(days.last, DAY) } : null}
+        scope={isValidPeriod ? { from: startOf(days.first), until: startOf(days.last, DAY) } : null}
       />
     </div>
   );

@@ -35,8 +35,8 @@ function WebhookList({ spaceId }: { spaceId: string }) {
   return (
     <Await of={webhooks} fallback={<Skeleton rows={2} lines={3} />}>
       {({ items }) => {
-        const known = new Set(added.map(({ id }) => id));
-        const all = [...added, ...items.filter(({ id }) => !known.has(id))];
+        const addedIds = new Set(added.map(({ id }) => id));
+        const all = [...added, ...items.filter(({ id }) => !addedIds.has(id))];
         return (
           <div class="stack">
             <Form key={added.length} action={text("add")} onSubmit={add} takesFocus={added.length > 0}>
@@ -48,7 +48,7 @@ function WebhookList({ spaceId }: { spaceId: string }) {
               <ul class="cards">
                 {all.map((webhook) => (
                   <li key={webhook.id}>
-                    <WebhookCard webhook={webhook} isNew={known.has(webhook.id)} />
+                    <WebhookCard webhook={webhook} isNew={addedIds.has(webhook.id)} />
                   </li>
                 ))}
               </ul>

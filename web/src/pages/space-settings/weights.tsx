@@ -28,7 +28,7 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
   const [file, setFile] = useState<File | null>(null);
   const { list, loadPreview, clear } = useImportPreview("list");
   const path = { idOrSlug: managed.space.slug };
-  const check = () => {
+  const showPreview = () => {
     clear();
     return loadPreview(file ?? typed, async (content, { corrections = [], ...reading }) => {
       const body = { file: content, corrections };
@@ -37,7 +37,7 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
       return (await api.post("/api/v1/spaces/{idOrSlug}/weights/preview", { path, query, body })).data;
     });
   };
-  const type = (next: string) => {
+  const onListInput = (next: string) => {
     setTyped(next);
     clear();
   };
@@ -59,13 +59,13 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
         </ActionButton>
         <a href={`/s/${managed.space.slug}/settings/about`}>{text("unit")}</a>
       </p>
-      <Form action={text("look")} onSubmit={check}>
+      <Form action={text("look")} onSubmit={showPreview}>
         <ListField
           name="list"
           label={text("list")}
           hint={text("list.hint")}
           typed={typed}
-          onType={type}
+          onType={onListInput}
           file={file}
           onFile={choose}
         />

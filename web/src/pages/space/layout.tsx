@@ -45,12 +45,12 @@ export function SpaceLayout({ slug, tab, children }: Props) {
     // Keep the page while a guest signs in, so that joining continues. Drop it on sign-out, as it may be private.
     !isGuest,
   );
-  const changed = () => {
+  const reloadAll = () => {
     reload();
     offer.reload();
   };
   if (data === null && problem && offer.isKnown) {
-    return <SpaceUnavailable problem={problem} invitation={offer.invitation} reload={changed} />;
+    return <SpaceUnavailable problem={problem} invitation={offer.invitation} reload={reloadAll} />;
   }
   if (loaded === null) {
     return (
@@ -62,14 +62,14 @@ export function SpaceLayout({ slug, tab, children }: Props) {
   const context = { ...loaded, kind: spaceKindOf(loaded) };
   // Only the first tab has the banner and description, so that the others fit on a phone.
   const isFirst = tab === "proposals";
-  const ownActions = isFirst ? <MemberActions context={context} reload={changed} /> : context.kind.actions[tab];
+  const ownActions = isFirst ? <MemberActions context={context} reload={reloadAll} /> : context.kind.actions[tab];
   return (
     <Page
       title={context.space.name}
       top={isFirst && <SpaceBanner space={context.space} />}
       above={<SpaceFacts {...context} />}
       lead={isFirst && context.space.about && <SpaceDescription>{context.space.about}</SpaceDescription>}
-      actions={context.member ? ownActions : !offer.invitation && <JoinPanel {...context} onChange={changed} />}
+      actions={context.member ? ownActions : !offer.invitation && <JoinPanel {...context} onChange={reloadAll} />}
     >
       {context.space.closed && (
         <Notice icon="lock">
@@ -77,7 +77,7 @@ export function SpaceLayout({ slug, tab, children }: Props) {
           {context.space.closedReason && <p dir="auto">{context.space.closedReason}</p>}
         </Notice>
       )}
-      {offer.invitation && !context.space.closed && <InvitationNotice of={offer.invitation} onAnswer={changed} />}
+      {offer.invitation && !context.space.closed && <InvitationNotice of={offer.invitation} onAnswer={reloadAll} />}
       <Tabs label={context.space.name} tabs={tabs(context, tab)} />
       {children(context)}
     </Page>
@@ -104,10 +104,10 @@ function tabs({ space, member, kind }: SpaceContext, current: SpaceTab) {
 }
 
 /** Loads the user's pending invitation to the space. Members and guests have none. */
-function useInvitation(slug: string, isAsked: boolean) {
-  const { data, problem, reload } = useGet(isAsked ? "/api/v1/users/me/invitations" : null);
-  const invitation = (isAsked && data?.items.find(({ space }) => hasIdOrSlug(space, slug))) || null;
-  return { invitation, isKnown: !isAsked || data !== null || problem !== null, reload };
+function useInvitation(slug: string, shouldLoad: boolean) {
+  const { data, problem, reload } = useGet(shouldLoad ? "/api/v1/users/me/invitations" : null);
+  const invitation = (shouldLoad && data?.items.find(({ space }) => hasIdOrSlug(space, slug))) || null;
+  return { invitation, isKnown: !shouldLoad || data !== null || problem !== null, reload };
 }
 
 /** Returns `value` or, while it is null and `isKept` is set, the previous value. */

@@ -15,8 +15,8 @@ interface Props {
 
 /** The visibility and joining fields. They follow the suggested values until the user picks a visibility. */
 export function AccessFields({ visibility: suggested, joining }: Props) {
-  const [own, setOwn] = useState<Schemas["Visibility"] | null>(null);
-  const visibility = own ?? suggested;
+  const [chosenVisibility, setChosenVisibility] = useState<Schemas["Visibility"] | null>(null);
+  const visibility = chosenVisibility ?? suggested;
   return (
     <>
       <ChoiceGroup
@@ -24,7 +24,7 @@ export function AccessFields({ visibility: suggested, joining }: Props) {
         name="visibility"
         label={text("visibility")}
         value={[visibility]}
-        onChoose={(value) => setOwn(value as Schemas["Visibility"])}
+        onChoose={(value) => setChosenVisibility(value as Schemas["Visibility"])}
         options={VISIBILITIES.map((value) => ({
           value,
           label: text(`visibility.${value}`),

@@ -23,7 +23,7 @@ export function MySpaces({ of, invitations, q }: Props) {
   const fits = (name: string) => foldName(name).includes(foldName(q));
   const invited = invitations.data?.items.filter(({ space }) => fits(space.name)) ?? [];
   const shown = { ...of, data: of.data?.filter(({ space }) => fits(space.name)) ?? null };
-  const answered = () => {
+  const reloadLists = () => {
     invitations.reload();
     of.reload();
   };
@@ -34,7 +34,7 @@ export function MySpaces({ of, invitations, q }: Props) {
         <Section title={text("invitations")}>
           <div class="stack">
             {invited.map((one) => (
-              <InvitationNotice key={one.id} of={one} isNamed onAnswer={answered} />
+              <InvitationNotice key={one.id} of={one} isNamed onAnswer={reloadLists} />
             ))}
           </div>
         </Section>

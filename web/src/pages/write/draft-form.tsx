@@ -106,12 +106,12 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   const publish = async () => {
     // People may have been invited since the form was opened.
     const counted = (await api.get("/api/v1/spaces/{idOrSlug}/electorate", inSpace)).data;
-    const fitting = proposeRules(chosen, counted, startsLater).rules;
+    const currentRules = proposeRules(chosen, counted, startsLater).rules;
     setRecounted(counted);
-    if (size && JSON.stringify(fitting) !== JSON.stringify(proposed)) {
+    if (size && JSON.stringify(currentRules) !== JSON.stringify(proposed)) {
       return setRefusal(text("voters.changed"));
     }
-    const id = await store(Object.fromEntries(Object.entries(fitting).filter(([, rule]) => rule)));
+    const id = await store(Object.fromEntries(Object.entries(currentRules).filter(([, rule]) => rule)));
     if (corrects && !(await withdrawOriginal(corrects, id))) {
       return setRefusal(text("correct.late"));
     }

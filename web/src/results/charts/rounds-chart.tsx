@@ -33,13 +33,13 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
   // The line is drawn where an option came near it.
   const highest = lanes.map((lane) => {
     const { choices } = lane;
-    const most = Math.max(...lane.weights);
-    return choices.length === 1 && most > line / 2 ? Math.max(most, line) : most;
+    const maxWeight = Math.max(...lane.weights);
+    return choices.length === 1 && maxWeight > line / 2 ? Math.max(maxWeight, line) : maxWeight;
   });
   const scale = HEIGHT / highest.reduce((all, one) => all + one, 0 || 1e-9);
   let below = HEAD * unit;
-  const bases = highest.map((most) => {
-    below += Math.max((NAME - CAPTION / 2) * unit, most * scale) + CAPTION * unit;
+  const bases = highest.map((maxWeight) => {
+    below += Math.max((NAME - CAPTION / 2) * unit, maxWeight * scale) + CAPTION * unit;
     return below - CAPTION * unit;
   });
   const step = (width - LAST * unit) / Math.max(1, rounds.length - 1);

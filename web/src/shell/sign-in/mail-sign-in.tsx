@@ -66,7 +66,7 @@ export default function MailSignIn({ address = "", otherWays, onDone }: Props) {
     const next = await signInByCode(sentTo, code);
     return next === null ? onDone?.() : setStep(next);
   };
-  const reload = () => sendSignInMail(sentTo).then(() => toast(text("mail.again.done")));
+  const resendMail = () => sendSignInMail(sentTo).then(() => toast(text("mail.again.done")));
   return (
     <div class="stack">
       <Form key="code" takesFocus action={text("sign-in")} onSubmit={send}>
@@ -86,7 +86,7 @@ export default function MailSignIn({ address = "", otherWays, onDone }: Props) {
           <>
             <p>{text("mail.missing")}</p>
             <p class="row">
-              <ActionButton onPress={reload}>{text("mail.again")}</ActionButton>
+              <ActionButton onPress={resendMail}>{text("mail.again")}</ActionButton>
               <button type="button" class="button" onClick={() => setSentTo(null)}>
                 {text("mail.back")}
               </button>

@@ -10,7 +10,7 @@ import { readSheet, type Sheet } from "../sheet";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
-const LONGEST_SHEET = 20_000;
+const MAX_SHEET_BYTES = 20_000;
 
 interface Props {
   action: string;
@@ -25,7 +25,7 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
   const [fileError, setFileError] = useState<string | null>(null);
   // Remember this page, so that the tab that the sheet's QR code opens can link back to it.
   useEffect(() => keep("asked-at", location.pathname + location.hash), []);
-  const take = async (typed: string) => {
+  const tryAcceptSheet = async (typed: string) => {
     const sheet = readSheet(typed);
     const isTaken = sheet !== null && (await isRight(sheet.code));
     if (isTaken) {
@@ -34,12 +34,12 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
     return isTaken;
   };
   const send = async (typed: string) => {
-    if (!(await take(typed))) {
+    if (!(await tryAcceptSheet(typed))) {
       throw fieldProblem("code", text("code.wrong"));
     }
   };
   const read = async (file: File | undefined) => {
-    const isTaken = file === undefined || (await take(await file.slice(0, LONGEST_SHEET).text()));
+    const isTaken = file === undefined || (await tryAcceptSheet(await file.slice(0, MAX_SHEET_BYTES).text()));
     setFileError(isTaken ? null : text("code.file.wrong"));
   };
   return (

@@ -6,7 +6,7 @@ const NAMES =
 const NAMES_OF_MEETING =
   /^((meeting|notes)\.json|(keys|checkpoint|consistency|entries|inclusion)\.txt|(records|journal)\.jsonl|readme\.html|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\.zip)$/;
 /** Folders, and files that macOS and Windows add. */
-const OF_SYSTEM = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
+const SYSTEM_FILES = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
 const MAX_FILE = 32 * 2 ** 20;
 const MAX_ELECTION = 2 ** 30;
 const MAX_LINE = 4 * 2 ** 20;
@@ -46,7 +46,7 @@ export class Archive {
       }
       if ((this.isOfMeeting ? NAMES_OF_MEETING : NAMES).test(name)) {
         this.files.set(name, file);
-      } else if (!OF_SYSTEM.test(name)) {
+      } else if (!SYSTEM_FILES.test(name)) {
         this.others.push(file.name);
       }
     }
@@ -73,12 +73,12 @@ export class Archive {
     return new TextDecoder().decode(await this.bytes(name, MAX_FILE));
   }
 
-  async bytes(name: string, most = MAX_ELECTION): Promise<Uint8Array<ArrayBuffer>> {
+  async bytes(name: string, maxBytes = MAX_ELECTION): Promise<Uint8Array<ArrayBuffer>> {
     const parts: Uint8Array<ArrayBuffer>[] = [];
     let size = 0;
     for await (const part of this.parts(name)) {
       size += part.length;
-      if (size > most) {
+      if (size > maxBytes) {
         throw new RangeError(`${name} is too large`);
       }
       parts.push(part as Uint8Array<ArrayBuffer>);

@@ -30,19 +30,19 @@ export function withPreference(
  * Saves each change, in sequence, because each request needs the previous ETag. A failure reverts the change and calls
  * `onFailure`. `read` and `tag` are the latest loaded state, used unless a save is pending.
  */
-export function usePreferences(read: Preferences, tag: string | null, onFailure: (problem: Error) => void) {
-  const [shown, show] = useState(read);
+export function usePreferences(loaded: Preferences, tag: string | null, onFailure: (problem: Error) => void) {
+  const [shown, setShown] = useState(loaded);
   const [state, setState] = useState<"idle" | "saving" | "saved">("idle");
-  const stored = useRef({ preferences: read, tag });
+  const stored = useRef({ preferences: loaded, tag });
   const newest = useRef<Preferences | null>(null);
   const queue = useRef<Promise<void>>(Promise.resolve());
 
   useEffect(() => {
     if (newest.current === null && tag !== stored.current.tag) {
-      stored.current = { preferences: read, tag };
-      show(read);
+      stored.current = { preferences: loaded, tag };
+      setShown(loaded);
     }
-  }, [read, tag]);
+  }, [loaded, tag]);
 
   const save = async (next: Preferences) => {
     if (next !== newest.current) {
@@ -58,7 +58,7 @@ export function usePreferences(read: Preferences, tag: string | null, onFailure:
       setState("saved");
     } catch (problem) {
       newest.current = null;
-      show(stored.current.preferences);
+      setShown(stored.current.preferences);
       setState("idle");
       onFailure(problem as Error);
     }
@@ -68,7 +68,7 @@ export function usePreferences(read: Preferences, tag: string | null, onFailure:
   };
   const change = (next: Preferences) => {
     newest.current = next;
-    show(next);
+    setShown(next);
     setState("saving");
     queue.current = queue.current.then(() => save(next));
   };

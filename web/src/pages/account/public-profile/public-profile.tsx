@@ -41,7 +41,7 @@ export default function PublicProfilePage({ params: { handle = "" }, query }: Pa
 function Profile({ person, space }: { person: Schemas["PublicAccount"]; space: string | null }) {
   const isMe = useStore(account)?.id === person.id;
   const proposals = useList("/api/v1/proposals", { query: { authorId: person.id } });
-  const written = proposals.data?.length !== 0 && (
+  const proposalsSection = proposals.data?.length !== 0 && (
     <Section title={text("proposals")}>
       <PagedList of={proposals} lines={3} empty={null}>
         {(vote) => <ProposalCard vote={vote} />}
@@ -71,10 +71,10 @@ function Profile({ person, space }: { person: Schemas["PublicAccount"]; space: s
     >
       {space ? (
         <SpaceMembership person={person} slug={space} isMe={isMe}>
-          {written}
+          {proposalsSection}
         </SpaceMembership>
       ) : (
-        written
+        proposalsSection
       )}
     </Page>
   );

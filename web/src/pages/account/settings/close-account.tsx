@@ -17,7 +17,7 @@ const CONSEQUENCES_FOR_WALLETS = ["name", "wallet.votes", "texts", "wallet.again
 
 /** The section that closes the user's account, after listing what is deleted and what stays. */
 export function CloseAccountSection({ user }: { user: Account }) {
-  const [isAsked, setAsked] = useState(false);
+  const [isDialogOpen, setDialogOpen] = useState(false);
   return (
     <Section title={text("close")}>
       <div class="prose">
@@ -28,23 +28,23 @@ export function CloseAccountSection({ user }: { user: Account }) {
         </ul>
       </div>
       <p>
-        <button type="button" class="button danger" onClick={() => setAsked(true)}>
+        <button type="button" class="button danger" onClick={() => setDialogOpen(true)}>
           {text("close.do")}
         </button>
       </p>
-      {isAsked && <ConfirmDialog user={user} onClose={() => setAsked(false)} />}
+      {isDialogOpen && <ConfirmDialog user={user} onClose={() => setDialogOpen(false)} />}
     </Section>
   );
 }
 
 /** The user must type their handle, which prevents accidents. */
 function ConfirmDialog({ user: { handle, wallet }, onClose }: { user: Account; onClose(): void }) {
-  const [isOwner, setOwner] = useState(false);
+  const [isLastOwner, setLastOwner] = useState(false);
   const send = async () => {
     try {
       await api.delete("/api/v1/users/me");
     } catch (problem) {
-      setOwner(problem instanceof Problem && problem.code === "last-owner");
+      setLastOwner(problem instanceof Problem && problem.code === "last-owner");
       throw problem;
     }
     endSession();
@@ -73,7 +73,7 @@ function ConfirmDialog({ user: { handle, wallet }, onClose }: { user: Account; o
           />
         </Form>
       </div>
-      {isOwner && <a href="/spaces">{text("close.owner")}</a>}
+      {isLastOwner && <a href="/spaces">{text("close.owner")}</a>}
     </Dialog>
   );
 }

@@ -22,7 +22,7 @@ const NO_ADDRESS_SUFFIX = "@no-address.invalid";
 
 export function EmailSection() {
   const me = useGet("/api/v1/users/me");
-  const [wanted, setWanted] = useState<string | null>(null);
+  const [pendingEmail, setPendingEmail] = useState<string | null>(null);
   useOnPageReturn(me.reload);
   const sendAgain = async () => {
     try {
@@ -35,7 +35,7 @@ export function EmailSection() {
   };
   const change = async ({ email = "", currentPassword = "" }) => {
     await api.put("/api/v1/users/me/email", { body: { email: email.trim(), currentPassword } });
-    setWanted(email.trim());
+    setPendingEmail(email.trim());
   };
   return (
     <Section title={text("address")}>
@@ -66,8 +66,8 @@ export function EmailSection() {
               ) : (
                 <CurrentAddress email={email} isConfirmed={emailVerifiedAt !== null} />
               )}
-              {wanted !== null && wanted !== email && (
-                <p>{text.with("address.wanted", { address: <bdi>{wanted}</bdi> })}</p>
+              {pendingEmail !== null && pendingEmail !== email && (
+                <p>{text.with("address.wanted", { address: <bdi>{pendingEmail}</bdi> })}</p>
               )}
             </div>
           </ListItem>

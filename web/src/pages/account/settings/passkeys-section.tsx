@@ -26,7 +26,7 @@ const text = messages<typeof import("../../../i18n/settings.en.json")>("settings
 export function PasskeysSection({ user, onChange }: { user: Account; onChange(): void }) {
   const passkeys = useGet("/api/v1/auth/passkeys");
   const [codes, setCodes] = useState<readonly string[]>([]);
-  const changed = () => {
+  const handleChange = () => {
     passkeys.reload();
     onChange();
   };
@@ -35,7 +35,7 @@ export function PasskeysSection({ user, onChange }: { user: Account; onChange():
     if (newCodes !== null) {
       toast(text("passkey.added"));
       setCodes(newCodes);
-      changed();
+      handleChange();
     }
   };
   return (
@@ -46,7 +46,7 @@ export function PasskeysSection({ user, onChange }: { user: Account; onChange():
           <ul class="cards">
             {items.map((one) => (
               <li key={one.id}>
-                <PasskeyCard passkey={one} onChange={changed} />
+                <PasskeyCard passkey={one} onChange={handleChange} />
               </li>
             ))}
           </ul>

@@ -86,7 +86,7 @@ function ProfileForm({ me, etag, onChange }: Props) {
       await chooseLanguage(locale);
     }
   };
-  const spoken = isLanguage(me.locale?.slice(0, 2)) ? me.locale?.slice(0, 2) : language();
+  const selectedLanguage = isLanguage(me.locale?.slice(0, 2)) ? me.locale?.slice(0, 2) : language();
   return (
     <>
       <p class="profile">
@@ -124,7 +124,7 @@ function ProfileForm({ me, etag, onChange }: Props) {
         )}
         <Select name="locale" label={text("language")}>
           {Object.entries(LANGUAGES).map(([code, name]) => (
-            <option key={code} value={code} lang={code} selected={code === spoken}>
+            <option key={code} value={code} lang={code} selected={code === selectedLanguage}>
               {name}
             </option>
           ))}

@@ -51,7 +51,7 @@ export function SecondFactorSection({ user, factors }: Props) {
       factors.reload();
     }
   };
-  const done = (newCodes: readonly string[]) => {
+  const onAuthenticatorAdded = (newCodes: readonly string[]) => {
     setSecret(null);
     setCodes(newCodes);
     toast(text("app.added"));
@@ -103,7 +103,7 @@ export function SecondFactorSection({ user, factors }: Props) {
           </ul>
         )}
       </Await>
-      {secret && <AuthenticatorDialog secret={secret} onDone={done} onClose={() => setSecret(null)} />}
+      {secret && <AuthenticatorDialog secret={secret} onDone={onAuthenticatorAdded} onClose={() => setSecret(null)} />}
       {codes.length > 0 && <RecoveryCodesDialog codes={codes} handle={user.handle} onClose={() => setCodes([])} />}
     </Section>
   );

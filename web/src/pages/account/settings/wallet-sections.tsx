@@ -42,17 +42,17 @@ export default function WalletSections({ wallet }: Props) {
 
 function NotificationAddress({ wallet }: Props) {
   const me = useGet("/api/v1/users/me");
-  const [wanted, setWanted] = useState<string | null>(null);
+  const [pendingEmail, setPendingEmail] = useState<string | null>(null);
   useOnPageReturn(me.reload);
   const change = async ({ email = "" }) => {
     await withRecentSignature(wallet, () =>
       api.put("/api/v1/users/me/email/notifications", { body: { email: email.trim() } }),
     );
-    setWanted(email.trim());
+    setPendingEmail(email.trim());
   };
   const remove = async () => {
     await withRecentSignature(wallet, () => api.delete("/api/v1/users/me/email/notifications"));
-    setWanted(null);
+    setPendingEmail(null);
     me.reload();
   };
   return (
@@ -89,8 +89,8 @@ function NotificationAddress({ wallet }: Props) {
             <div role="status">
               <p>{email ? <bdi>{email}</bdi> : settings("address.none")}</p>
               <p class="quiet">{text("address.hint")}</p>
-              {wanted !== null && wanted !== email && (
-                <p>{settings.with("address.wanted", { address: <bdi>{wanted}</bdi> })}</p>
+              {pendingEmail !== null && pendingEmail !== email && (
+                <p>{settings.with("address.wanted", { address: <bdi>{pendingEmail}</bdi> })}</p>
               )}
             </div>
           </ListItem>

@@ -26,10 +26,10 @@ export default function RegisterPage({ query }: PageProps) {
   const token = query.get("invitation") ?? "";
   const next = safeNextPage(query);
   const signedIn = useStore(account);
-  const reading = useGet(token === "" ? null : "/api/v1/invitation-links/{token}", { path: { token } });
+  const invitation = useGet(token === "" ? null : "/api/v1/invitation-links/{token}", { path: { token } });
   // Signing in reloads the invitation; keep the last response meanwhile.
-  const offer = useRef(reading.data);
-  offer.current = reading.data ?? offer.current;
+  const offer = useRef(invitation.data);
+  offer.current = invitation.data ?? offer.current;
   const [registered, setRegistered] = useState<Registered | null>(null);
   const [isCreating, setCreating] = useState(false);
   // Keep the form until registration and sign-in have both finished.
@@ -57,8 +57,8 @@ export default function RegisterPage({ query }: PageProps) {
   if (token !== "" && offer.current === null) {
     return (
       <Page title={text("invited")} narrow>
-        {reading.problem ? (
-          <ClosedInvitation problem={reading.problem} reload={reading.reload} />
+        {invitation.problem ? (
+          <ClosedInvitation problem={invitation.problem} reload={invitation.reload} />
         ) : (
           <Skeleton rows={1} lines={3} />
         )}

@@ -26,7 +26,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
   const [q, setQ] = useState("");
   const timer = useRef<ReturnType<typeof setTimeout>>();
   useEffect(() => () => clearTimeout(timer.current), []);
-  const type = (event: Event) => {
+  const onSearchInput = (event: Event) => {
     const { value } = event.target as HTMLInputElement;
     clearTimeout(timer.current);
     timer.current = setTimeout(() => setQ(value.trim()), DEBOUNCE);
@@ -58,7 +58,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
             label={text(chosen.length > 0 ? "who.more" : "who")}
             type="search"
             autocomplete="off"
-            onInput={type}
+            onInput={onSearchInput}
             onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
           />
           <p class="small quiet" role="status">
@@ -91,13 +91,13 @@ function useCandidates(
     useGet(q ? "/api/v1/spaces/{idOrSlug}/members" : null, { path, query: { q, limit: 10 } }),
   );
   const { topic, proposalId } = scope;
-  const trusted = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
+  const topDelegates = useGet("/api/v1/spaces/{idOrSlug}/delegates", {
     path,
     query: { limit: 10, topic: topic || undefined, proposalId },
   });
   return q
     ? members.data?.items.map(({ userId, displayName }) => ({ id: userId, name: displayName }))
-    : trusted.data?.items.map(({ userId }) => ({ id: userId, name: null }));
+    : topDelegates.data?.items.map(({ userId }) => ({ id: userId, name: null }));
 }
 
 interface ChosenProps {

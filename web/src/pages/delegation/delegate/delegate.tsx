@@ -48,9 +48,9 @@ function DelegationEditor({ slug, query }: { slug: string; query: URLSearchParam
       ) : (
         <Await of={given} fallback={<Skeleton rows={6} lines={3} />}>
           {({ spaceId, items }) => {
-            const now = items.find((set) => isSameScope(set.scope, scope));
+            const currentDelegation = items.find((set) => isSameScope(set.scope, scope));
             const to = query.get("to");
-            const people = to ? [{ id: to, percent: 100 }] : (now?.delegates ?? []).map(toShare);
+            const people = to ? [{ id: to, percent: 100 }] : (currentDelegation?.delegates ?? []).map(toShare);
             return <DelegationForm slug={slug} spaceId={spaceId} sets={items} scope={scope} people={people} />;
           }}
         </Await>

@@ -24,10 +24,10 @@ interface Props {
   people: readonly DelegateShare[];
 }
 
-export function DelegationForm({ slug, spaceId, sets, scope: first, people }: Props) {
-  const [scope, setScope] = useState(first);
+export function DelegationForm({ slug, spaceId, sets, scope: initialScope, people }: Props) {
+  const [scope, setScope] = useState(initialScope);
   const [chosen, setChosen] = useState(people);
-  const replaces = !isSameScope(scope, first) && sets.some((set) => isSameScope(set.scope, scope));
+  const replaces = !isSameScope(scope, initialScope) && sets.some((set) => isSameScope(set.scope, scope));
   const send = async ({ until = "", topic = "" }) => {
     const delegates = toValidShares(chosen);
     // The delegation lasts until the end of the chosen day.

@@ -18,7 +18,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
   const proposals = newest.data?.items ?? [];
   const topics = [...new Set(proposals.flatMap(({ labels }) => labels))].sort();
   // A delegation applies only to votes that have not started yet.
-  const coming = proposals.filter(
+  const upcomingProposals = proposals.filter(
     ({ id, state }) => state === "PENDING" || state === "SIGNING" || id === scope.proposalId,
   );
   const change = (event: Event) => {
@@ -26,7 +26,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
     if (name === "kind") {
       onChange({
         kind: value as DelegationScope["kind"],
-        ...(value === "PROPOSAL" && coming[0] && { proposalId: coming[0].id }),
+        ...(value === "PROPOSAL" && upcomingProposals[0] && { proposalId: upcomingProposals[0].id }),
       });
     } else if (name === "topic") {
       onChange({ kind: "TOPIC", topic: value.trim() });
@@ -34,7 +34,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
       onChange({ kind: "PROPOSAL", proposalId: value });
     }
   };
-  const kinds = KINDS.filter((kind) => kind !== "PROPOSAL" || coming.length > 0 || scope.kind === kind);
+  const kinds = KINDS.filter((kind) => kind !== "PROPOSAL" || upcomingProposals.length > 0 || scope.kind === kind);
   return (
     <div class="stack" onChange={change}>
       <ChoiceGroup
@@ -65,7 +65,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
       )}
       {scope.kind === "PROPOSAL" && (
         <Select name="proposal" label={text("proposal")} value={scope.proposalId ?? ""}>
-          {coming.map(({ id, title }) => (
+          {upcomingProposals.map(({ id, title }) => (
             <option key={id} value={id}>
               {title}
             </option>

@@ -34,8 +34,8 @@ export default function TokenDelegates({ space, token }: Props) {
   if (token.delegation !== "TOKEN") {
     return <EmptyState icon="people" title={text("off")} />;
   }
-  const toPasted = async ({ address = "" }: FormValues) =>
-    delegation.delegate(await checked(address.trim(), { space, token }));
+  const delegateToEntered = async ({ address = "" }: FormValues) =>
+    delegation.delegate(await validateAddress(address.trim(), { space, token }));
   return (
     <div class="stack">
       <MyDelegation space={space} token={token} delegation={delegation} />
@@ -87,7 +87,7 @@ export default function TokenDelegates({ space, token }: Props) {
         </div>
         <div>
           <Section title={text("other")}>
-            <Form action={text("delegate")} onSubmit={toPasted}>
+            <Form action={text("delegate")} onSubmit={delegateToEntered}>
               <Field name="address" label={text("address")} dir="ltr" autoComplete="off" spellcheck={false} required />
             </Form>
           </Section>
@@ -98,15 +98,15 @@ export default function TokenDelegates({ space, token }: Props) {
 }
 
 /** Validates a wallet address before a mistake costs a fee. Returns it in lower case, or throws a field error. */
-async function checked(address: string, { space, token }: Props): Promise<string> {
-  const refusal = (rule: "address.form" | "address.typo" | "address.no-vote") =>
+async function validateAddress(address: string, { space, token }: Props): Promise<string> {
+  const addressError = (rule: "address.form" | "address.typo" | "address.no-vote") =>
     Object.assign(new Error(rule), { fields: [{ field: "address", rule, message: text(rule) }] });
   const lower = withoutChainPrefix(address).toLowerCase();
   if (!isAddress(lower)) {
-    throw refusal("address.form");
+    throw addressError("address.form");
   }
   if (!canVote(token, lower)) {
-    throw refusal("address.no-vote");
+    throw addressError("address.no-vote");
   }
   // The server checks the prefix, and the checksum in the capital letters (EIP-55).
   if (address !== lower) {
@@ -116,7 +116,7 @@ async function checked(address: string, { space, token }: Props): Promise<string
         // A conflict means that the address is valid, but the scan for token holders has not finished.
         if (problem.code !== "state-conflict") {
           const isTypo = problem.code === "malformed-request" && problem.fields?.[0]?.rule !== "address-chain";
-          throw isTypo ? refusal("address.typo") : problem;
+          throw isTypo ? addressError("address.typo") : problem;
         }
       });
   }

@@ -41,32 +41,32 @@ export interface Delegation {
 export function useDelegation(token: Token, spaceId: string): Delegation {
   const [skipped, setSkipped] = useState(0);
   const wallet = useStore(connectedWallet);
-  const [last, setLast] = useState<Sent | null>(null);
-  const [seen, setSeen] = useState<{ of: string; delegate: string | null; failed: Sent | null }>();
-  const look = useCallback(async () => {
+  const [lastSent, setLastSent] = useState<Sent | null>(null);
+  const [chainState, setChainState] = useState<{ of: string; delegate: string | null; failed: Sent | null }>();
+  const readChain = useCallback(async () => {
     if (wallet) {
       const [delegate, isFailed] = await Promise.all([
         readDelegate(wallet, token),
-        last && hasFailed(wallet, token, last.hash),
+        lastSent && hasFailed(wallet, token, lastSent.hash),
       ]);
-      setSeen({ of: wallet.address, delegate, failed: isFailed ? last : null });
+      setChainState({ of: wallet.address, delegate, failed: isFailed ? lastSent : null });
     }
-  }, [wallet, token, last]);
+  }, [wallet, token, lastSent]);
   useEffect(() => void reconnect(), []);
-  useEffect(() => void look(), [look]);
+  useEffect(() => void readChain(), [readChain]);
 
   const holder = wallet?.address ?? null;
-  const newest = seen?.of === holder ? seen.delegate : null;
-  const daily = useGet(seen?.of === holder && !newest ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null, {
+  const delegateOnChain = chainState?.of === holder ? chainState.delegate : null;
+  const daily = useGet(chainState?.of === holder && !delegateOnChain ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null, {
     path: { idOrSlug: spaceId, address: holder ?? "" },
   }).data;
-  const current = newest ?? (daily && (daily.delegate ?? holder));
+  const current = delegateOnChain ?? (daily && (daily.delegate ?? holder));
   // Detect success from the token contract: a Safe or a sped-up transaction never gets a receipt for this hash.
   const sent: Delegation["sent"] =
-    last?.from === holder
-      ? { ...last, state: newest === last.to ? "done" : seen?.failed === last ? "failed" : "waiting" }
+    lastSent?.from === holder
+      ? { ...lastSent, state: delegateOnChain === lastSent.to ? "done" : chainState?.failed === lastSent ? "failed" : "waiting" }
       : null;
-  usePolling(look, sent?.state === "waiting");
+  usePolling(readChain, sent?.state === "waiting");
 
   const delegate = async (address?: string) => {
     const sender = await connect();
@@ -74,14 +74,14 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
     await selectChain(sender, token);
     const pending = sent?.state === "waiting" ? sent.to : null;
     if (to === (pending ?? (await readDelegate(sender, token)))) {
-      setSeen({ of: sender.address, delegate: pending ? newest : to, failed: null });
-      setLast(pending ? last : null);
+      setChainState({ of: sender.address, delegate: pending ? delegateOnChain : to, failed: null });
+      setLastSent(pending ? lastSent : null);
       setSkipped(skipped + 1);
     } else if (!(await isWeightless(sender, token)) || (await confirmWeightless())) {
-      setLast({ from: sender.address, to, hash: await sendDelegation(sender, token, to) });
+      setLastSent({ from: sender.address, to, hash: await sendDelegation(sender, token, to) });
       setSkipped(0);
     }
   };
-  const refresh = async () => selectChain(await connect(), token).then(look);
+  const refresh = async () => selectChain(await connect(), token).then(readChain);
   return { holder, current, readAt: daily?.block.time ?? null, skipped, sent, refresh, delegate };
 }

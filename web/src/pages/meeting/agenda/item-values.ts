@@ -72,7 +72,7 @@ export function itemRules(item: ItemValues, { settings, size }: SpaceFacts): { r
   return { rules: { ...chosen, ...rules }, voters };
 }
 
-function built(item: ItemValues, facts: SpaceFacts): ItemRequest {
+function buildRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
   if (item.isHeading) {
     return { title: item.title.trim(), body: item.body.trim(), heading: true };
   }
@@ -88,13 +88,13 @@ function built(item: ItemValues, facts: SpaceFacts): ItemRequest {
 
 /** Builds the item's request. For a stored item, only the edited fields change. */
 export function itemRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
-  const edited = built(item, facts);
+  const edited = buildRequest(item, facts);
   const { stored } = item;
   if (stored === null) {
     return edited;
   }
   const before = itemValuesOf(stored, facts);
-  const untouched = built(before, facts);
+  const untouched = buildRequest(before, facts);
   if (before.system !== item.system || before.isHeading !== item.isHeading) {
     return { ...edited, ...(stored.id && { id: stored.id }) };
   }

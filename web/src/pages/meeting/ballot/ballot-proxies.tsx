@@ -43,13 +43,13 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
   const states = useStore(seat.outbox.ballots);
   const [opened, setOpened] = useDraft<{ ids: string[] }>(`givers/${useBallotStorageKey(proposal.id)}`, { ids: [] });
   const isSettled = useIsFinal(proposal) && !!(ballot.stored || ballot.pending);
-  const isApart = (id: string) => {
+  const hasSeparateBallot = (id: string) => {
     const { stored, pending, hasNoVote } = states[slotOf(proposal.id, id)] ?? {};
     return !!(stored || pending || hasNoVote) || (opened.ids.includes(id) && !isSettled);
   };
   const { givers, others } = carriedBy(ballot, seat, terms);
-  const together = givers.filter(({ id }) => !isApart(id));
-  const unnamed = others.filter((id) => !isApart(id)).length;
+  const together = givers.filter(({ id }) => !hasSeparateBallot(id));
+  const unnamed = others.filter((id) => !hasSeparateBallot(id)).length;
   const names = together.map((giver) => giverName(giver, proposal, terms));
   if (unnamed > 0) {
     names.push(text("proxy.others", { count: unnamed }));
@@ -88,7 +88,7 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
       {!ballot.stored && !!ballot.voter?.given.length && <p>{text("proxy.unless-you")}</p>}
       {givers.map(
         (giver) =>
-          isApart(giver.id) && (
+          hasSeparateBallot(giver.id) && (
             <GiverBallot
               key={giver.id}
               {...{ proposal, set, isReview }}

@@ -42,7 +42,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
   const chosen = () => set.editable().filter(({ choice, giverId }) => choice !== null || giverId);
   const isBusy = isReview && chosen().some((one) => one.isChecking || one.isEncrypting);
 
-  const go = (toReview: boolean) => {
+  const switchStep = (toReview: boolean) => {
     setReview(toReview);
     form.current?.querySelector("h2")?.focus();
   };
@@ -54,9 +54,9 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
     }
     if (isReview) {
       await Promise.all(chosen().map((one) => one.send()));
-      go(false);
+      switchStep(false);
     } else if (chosen().length > 0) {
-      go(true);
+      switchStep(true);
     }
   };
   // Facts that all ballots share are said once.
@@ -95,7 +95,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
             {text(isReview ? "postal.send" : "postal.review")}
           </button>
           {isReview && (
-            <button type="button" class="button" onClick={() => go(false)}>
+            <button type="button" class="button" onClick={() => switchStep(false)}>
               {voteText("back")}
             </button>
           )}

@@ -47,7 +47,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
     live.applyFloor((await api.put("/api/v1/meetings/{id}/floor/item", { path: { id }, body: { subjectId } })).data);
     scrollTo(0, 0);
   };
-  const added = (changed: Meeting) => {
+  const onItemAdded = (changed: Meeting) => {
     live.apply(changed);
     setAdding(false);
   };
@@ -129,7 +129,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
       {isAdding && (
         <Dialog title={text("add-item")} onClose={() => setAdding(false)}>
           <p>{text("add-item.hint")}</p>
-          <AddItem meeting={meeting} onAdded={added} />
+          <AddItem meeting={meeting} onAdded={onItemAdded} />
         </Dialog>
       )}
     </>

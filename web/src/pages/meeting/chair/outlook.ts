@@ -36,9 +36,9 @@ export function outlookOf({ people, desk, scale }: Hall, rules: Rules, excluded:
       casterId: present.has(id) ? id : (holders.get(id) ?? id),
     }));
   const sum = (some: typeof members) => some.reduce((all, { weight }) => all + weight, 0n);
-  const there = members.filter(({ casterId }) => present.has(casterId));
+  const attending = members.filter(({ casterId }) => present.has(casterId));
   const electorate = members.filter(({ id }) => !barred.has(id));
-  const voting = there.filter(({ id, casterId }) => !barred.has(id) && !barred.has(casterId));
+  const voting = attending.filter(({ id, casterId }) => !barred.has(id) && !barred.has(casterId));
   const counts: Record<Measure, [has: bigint, whole: bigint]> = {
     PEOPLE: [BigInt(voting.length), BigInt(electorate.length)],
     IN_PERSON: [BigInt(voting.filter(({ id }) => present.has(id)).length), BigInt(electorate.length)],
@@ -46,9 +46,9 @@ export function outlookOf({ people, desk, scale }: Hall, rules: Rules, excluded:
   };
   return {
     voters: voting.length,
-    weight: sum(there),
-    lostWeight: sum(there) - sum(voting),
-    lostProxies: there
+    weight: sum(attending),
+    lostWeight: sum(attending) - sum(voting),
+    lostProxies: attending
       .filter(({ id, casterId }) => !barred.has(id) && barred.has(casterId))
       .map(({ id, casterId }) => ({ memberId: id, holderId: casterId })),
     shortfall: shortfallOf(rules, counts),

@@ -27,7 +27,7 @@ type Props = OfficerProps & { vote: FloorVote; rules: Rules };
 /** The buttons that end an open vote or keep it open, and the members who have not voted. */
 export function RunningVote(props: Props) {
   const { live, vote, rules } = props;
-  const [asked, ask] = useState<{ paper: boolean } | null>(null);
+  const [pendingClose, ask] = useState<{ paper: boolean } | null>(null);
   const path = { id: vote.proposalId };
   const hasPaper = live.meeting.details.paper;
   const close = async (body: { paper: boolean; seconds?: number }) => {
@@ -58,7 +58,7 @@ export function RunningVote(props: Props) {
       )}
       {vote.closing && hasPaper && <p class="quiet">{text(vote.paper ? "close.with-paper" : "close.without-paper")}</p>}
       {vote.voted < vote.of && <Disclosure title={text("missing")}>{() => <MissingVoters {...props} />}</Disclosure>}
-      {asked && <ClosingQuestion {...props} {...asked} close={close} onClose={() => ask(null)} />}
+      {pendingClose && <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => ask(null)} />}
     </>
   );
 }

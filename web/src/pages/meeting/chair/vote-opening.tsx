@@ -35,7 +35,7 @@ interface Props extends OfficerProps {
 export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
   const { meeting } = live;
   const desk = useDesk(live);
-  const [asked, ask] = useState<VoteKind | null>(null);
+  const [kindToConfirm, ask] = useState<VoteKind | null>(null);
   const [chosen, setChosen, clear] = useDraft<string[] | null>(`excluded/${subject.item.id}`, null);
   // The server refuses to exclude someone who has left the space.
   const excluded = (chosen ?? nextExcluded(subject.item)).filter((id) => register.byId.has(id));
@@ -97,12 +97,12 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
               />
             )}
           </Disclosure>
-          {asked && (
+          {kindToConfirm && (
             <OpeningQuestion
               {...{ live, scale }}
-              doubts={doubtsOf(asked, known)}
+              doubts={doubtsOf(kindToConfirm, known)}
               outlook={known}
-              onOpen={() => open(asked)}
+              onOpen={() => open(kindToConfirm)}
               onClose={() => ask(null)}
             />
           )}

@@ -19,7 +19,7 @@ import type { Standing } from "./standings";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
 /** Longer than a double tap, in milliseconds. */
-const SETTLING = 700;
+const SETTLE_DELAY = 700;
 
 export interface MemberProps extends OfficerProps {
   person: RegisterEntry;
@@ -112,7 +112,7 @@ export function MemberButtons(props: MemberProps) {
 function useSettled(state: string): boolean {
   const [settled, setSettled] = useState(state);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(state), SETTLING);
+    const timer = setTimeout(() => setSettled(state), SETTLE_DELAY);
     return () => clearTimeout(timer);
   }, [state]);
   return settled === state;

@@ -85,9 +85,9 @@ function Slip({ meeting, item, mark }: { meeting: Meeting; item: Item; mark: str
 
 function howToMark({ system, rules }: Schemas["MeetingRules"]): string {
   const kind = BALLOT_KINDS[system as keyof typeof BALLOT_KINDS];
-  const most = Number(rules?.method?.mostApprovals ?? 0);
+  const maxApprovals = Number(rules?.method?.mostApprovals ?? 0);
   if (kind === "several" || kind === "budget") {
-    return most > 0 ? text("mark.most", { most }) : text("mark.several");
+    return maxApprovals > 0 ? text("mark.most", { most: maxApprovals }) : text("mark.several");
   }
   return text(`mark.${kind}`, { most: Number(rules?.method?.most ?? 10) });
 }

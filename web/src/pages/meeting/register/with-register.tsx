@@ -30,6 +30,6 @@ export function WithRegister({
 /** Shows a member's name. Fetches it if the register lacks the person, such as a former member. */
 export function MemberName({ id, register }: { id: string; register?: Register | undefined }) {
   const known = register?.byId.get(id)?.name;
-  const asked = usePerson(known === undefined ? id : null);
-  return <bdi>{known ?? asked?.displayName ?? "…"}</bdi>;
+  const fetched = usePerson(known === undefined ? id : null);
+  return <bdi>{known ?? fetched?.displayName ?? "…"}</bdi>;
 }

@@ -79,10 +79,10 @@ function LoadedSheet({
     discard();
     return data;
   };
-  const pass = async ({ version }: Sheet) =>
+  const postHandover = async ({ version }: Sheet) =>
     (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/handover", { path, body: { version } })).data;
   const handOver = async () =>
-    onWritten(await pass(typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet));
+    onWritten(await postHandover(typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet));
   const confirmSheet = async () => {
     if (!(await mayConfirm(sheet, register))) {
       return;
@@ -103,7 +103,7 @@ function LoadedSheet({
     if (await mayWaive(sheet, losses, register)) {
       onWritten(
         losses.needsSecond
-          ? await pass(sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
+          ? await postHandover(sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
           : (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver", { path })).data,
       );
       discard();

@@ -7,7 +7,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
-const MOST_VOTERS = 20;
+const MAX_VOTERS = 20;
 
 /** The verdict of a check that has failed, with all that is wrong. */
 export function Discrepancies({ verdict, findings: { wrong } }: { verdict: string; findings: Findings }) {
@@ -22,12 +22,12 @@ export function Discrepancies({ verdict, findings: { wrong } }: { verdict: strin
             <li key={kind} class="wrong">
               <div>
                 <p>{text(`wrong.${kind}`)}</p>
-                {[...voters].slice(0, MOST_VOTERS).map((id) => (
+                {[...voters].slice(0, MAX_VOTERS).map((id) => (
                   <code key={id} class="hash">
                     {id}
                   </code>
                 ))}
-                {voters.size > MOST_VOTERS && <p class="quiet small">{text("wrong.more", { all: voters.size })}</p>}
+                {voters.size > MAX_VOTERS && <p class="quiet small">{text("wrong.more", { all: voters.size })}</p>}
               </div>
             </li>
           ))}

@@ -53,19 +53,19 @@ function shortestEdit(old: readonly string[], next: readonly string[]): DiffPiec
   const reached: Map<number, number>[] = [];
   let last = new Map([[1, 0]]);
   for (let changes = 0; changes <= Math.min(old.length + next.length, MAX_CHANGES); changes++) {
-    const now = new Map<number, number>();
-    reached.push(now);
+    const current = new Map<number, number>();
+    reached.push(current);
     for (let diagonal = -changes; diagonal <= changes; diagonal += 2) {
       let x = isAddition(last, diagonal, changes) ? furthest(last, diagonal + 1) : furthest(last, diagonal - 1) + 1;
       while (x < old.length && x - diagonal < next.length && old[x] === next[x - diagonal]) {
         x++;
       }
-      now.set(diagonal, x);
+      current.set(diagonal, x);
       if (x >= old.length && x - diagonal >= next.length) {
         return backtrack(reached, old, next);
       }
     }
-    last = now;
+    last = current;
   }
   return [
     { kind: "removed", text: old.join("") },

@@ -42,14 +42,14 @@ export default function VoteOutcome({ proposal, kind, onQuorum }: Props) {
   const result = useGet(isCounting === false ? "/api/v1/proposals/{id}/result" : null, { path: { id } });
   // A cached list usually says whether the user has voted. The ballot then loads only when it is unfolded.
   const [voted] = useState(() => hasVoted(id, true));
-  const isAsked = me !== null && voted === undefined;
-  const status = useGet(isAsked ? "/api/v1/proposals/{id}/ballot/status" : null, { path: { id } });
+  const needsStatus = me !== null && voted === undefined;
+  const status = useGet(needsStatus ? "/api/v1/proposals/{id}/ballot/status" : null, { path: { id } });
   const mine = status.data?.ballot ?? signedBallots(id)[0];
   const { data, reload } = result;
   const quorum = data?.result.quorum;
   useEffect(() => quorum && onQuorum?.({ ...quorum, reached: quorum.holds }), [quorum, onQuorum]);
   const isWaiting =
-    (!isCounting && (data ?? result.problem) === null) || (isAsked && (status.data ?? status.problem) === null);
+    (!isCounting && (data ?? result.problem) === null) || (needsStatus && (status.data ?? status.problem) === null);
   return isWaiting ? (
     <div class="vote waiting">
       <Skeleton rows={3} lines={3} />

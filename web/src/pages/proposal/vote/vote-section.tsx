@@ -70,8 +70,8 @@ function VotePhase({ proposal, kind, onQuorum }: PhaseProps) {
   const quorum = live.tally?.quorum;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new ballot alone must not render the whole page
   useEffect(() => quorum && onQuorum?.(quorum), [quorum?.right, quorum?.reached]);
-  const now = state === "ACTIVE" ? (live.tally?.state ?? state) : state;
-  switch (now) {
+  const currentState = state === "ACTIVE" ? (live.tally?.state ?? state) : state;
+  switch (currentState) {
     case "DRAFT":
     case "SIGNING":
     case "PENDING":

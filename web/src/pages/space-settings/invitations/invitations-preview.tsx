@@ -50,10 +50,10 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
   const { people, weightSum, weightDecimals } = list.preview;
   const weight = (amount: string) => formatWeight(amount, { ...space, weightDecimals });
   const elevatedRoles = ROLES.filter((role) => role !== "MEMBER" && list.preview.roles[role] !== undefined);
-  const isAsked =
+  const needsRoleConfirmation =
     elevatedRoles.length > 0 || list.preview.questions.some(({ parameter }) => parameter === "confirmRoles");
   const send =
-    isAsked && !list.reading.confirmRoles ? (
+    needsRoleConfirmation && !list.reading.confirmRoles ? (
       <RoleQuestion list={list} elevatedRoles={elevatedRoles} />
     ) : (
       <p>

@@ -28,11 +28,11 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   const previewed = useRef<Schemas["InvitationListRequest"]>({ file: "", role: "MEMBER" });
   const path = { idOrSlug: managed.space.slug };
   const addressless = !managed.space.token;
-  const change = () => {
+  const resetPreview = () => {
     clear();
     setResult(null);
   };
-  const check = ({ role = "MEMBER", weight = "", message = "", locale = "" }: FormValues) =>
+  const showPreview = ({ role = "MEMBER", weight = "", message = "", locale = "" }: FormValues) =>
     loadPreview(file ?? typed, async (content, { corrections = [], ...query }) => {
       // Reload the space, because answering the preview may have changed its weight decimals.
       const scale = weight === "" ? managed.space : (await api.get("/api/v1/spaces/{idOrSlug}", { path })).data;
@@ -71,13 +71,13 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   };
   const choose = (next: File | null) => {
     setFile(next);
-    change();
+    resetPreview();
   };
   return (
     <>
       {result && <UndoNotice>{summary(result)}</UndoNotice>}
-      <div onInput={change}>
-        <Form action={text("look")} onSubmit={check}>
+      <div onInput={resetPreview}>
+        <Form action={text("look")} onSubmit={showPreview}>
           <ListField
             name="list"
             label={text("who")}

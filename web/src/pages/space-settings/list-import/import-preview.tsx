@@ -40,7 +40,7 @@ export function ImportPreview({ slug, meanings, summary, people, format, send, .
   }, [preview]);
   const isAnswered = preview.questions.every(({ parameter, chosen }) => chosen || parameter === "confirmRoles");
   const hasRows = preview.people + preview.leftOut.length + (preview.change?.unchanged ?? 0) > 0;
-  const count = new Set(preview.leftOut.filter((row) => row.invalid).map((row) => `${row.number} ${row.text}`)).size;
+  const invalidRowCount = new Set(preview.leftOut.filter((row) => row.invalid).map((row) => `${row.number} ${row.text}`)).size;
   return (
     <div ref={root} class="stack list-preview" tabIndex={-1} aria-busy={list.isLoading}>
       <ImportQuestions list={list} slug={slug} />
@@ -63,9 +63,9 @@ export function ImportPreview({ slug, meanings, summary, people, format, send, .
         </p>
       )}
       <ColumnMapping list={list} meanings={meanings} isOpen={isAnswered && !hasRows} />
-      {hasRows && (summary || count > 0) && (
+      {hasRows && (summary || invalidRowCount > 0) && (
         <p role="status">
-          {summary} {count > 0 && <strong>{text("mistakes", { count })}</strong>}
+          {summary} {invalidRowCount > 0 && <strong>{text("mistakes", { count: invalidRowCount })}</strong>}
         </p>
       )}
       {isAnswered && preview.people > 0 && <ChangeSummary preview={preview} people={people} format={format} />}

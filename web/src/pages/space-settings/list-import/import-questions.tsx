@@ -37,7 +37,7 @@ export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: str
       <Checkboxes legend={text("ask.person")} groups={groups.filter(isAboutPerson)} list={list} />
       {decimals && (
         <p class="row">
-          <span>{text("ask.weightDecimals", { weight: decimal(decimals.cell) })}</span>
+          <span>{text("ask.weightDecimals", { weight: formatDecimal(decimals.cell) })}</span>
           <ActionButton kind="small primary" onPress={() => setDecimals(slug, count).then(() => list.answer({}))}>
             {text("decimals", { number: count })}
           </ActionButton>
@@ -125,7 +125,7 @@ function labelOf(parameter: string, { value, shows }: Schemas["ListAnswer"], { p
   if (parameter === "decimalMark") {
     // Do not group the digits: the result would look like the ambiguous number itself.
     return text(shows.includes(".") ? "mark.fraction" : "mark.whole", {
-      number: shows.includes(".") ? decimal(shows) : shows,
+      number: shows.includes(".") ? formatDecimal(shows) : shows,
     });
   }
   if (parameter === "column") {
@@ -138,11 +138,11 @@ function labelOf(parameter: string, { value, shows }: Schemas["ListAnswer"], { p
   if (parameter === "sheet" && value === "*") {
     return text("sheet.all");
   }
-  return parameter === "rounded" ? decimal(shows) : shows;
+  return parameter === "rounded" ? formatDecimal(shows) : shows;
 }
 
 /** Formats a decimal string, such as "12.5", for the page's language. */
-function decimal(number: string): string {
+function formatDecimal(number: string): string {
   const [whole = "", fraction = ""] = number.split(".");
   return formatWeight(whole + fraction, { weightDecimals: fraction.length });
 }

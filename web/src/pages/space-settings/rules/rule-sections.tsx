@@ -28,8 +28,8 @@ const VALUES = {
   ties: ["DEFEAT", "STATUS_QUO", "RUNOFF"],
 } as const;
 
-const optionsOf = (field: keyof typeof VALUES, now: string) =>
-  [...new Set([...VALUES[field], now])].map((value) => ({
+const optionsOf = (field: keyof typeof VALUES, current: string) =>
+  [...new Set([...VALUES[field], current])].map((value) => ({
     value,
     label: text.find(`${field}.${value}`) ?? value,
   }));

@@ -47,7 +47,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
     }
   }, [round, isDue, code, problem]);
 
-  const take = async (sheet: Sheet) => {
+  const acceptSheet = async (sheet: Sheet) => {
     keepSheet(sheet, userId);
     setCode(sheet.code);
   };
@@ -55,7 +55,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
     <CodeForm
       action={text("code.use")}
       isRight={async (typed) => (await TrusteeKeys.of(typed)).isOf(place)}
-      onSheet={take}
+      onSheet={acceptSheet}
     />
   );
   if (problem !== null && isDue) {
@@ -74,7 +74,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
   }
   if (isDue && code === undefined) {
     return round === "CERTIFICATE" ? (
-      <RecoverySheet spaceName={space.name} seat={seat} onSheet={take} />
+      <RecoverySheet spaceName={space.name} seat={seat} onSheet={acceptSheet} />
     ) : (
       <>
         <p>{text("code.needed")}</p>

@@ -40,7 +40,7 @@ export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
       isChosen(one) ? chosen.filter(({ userId }) => userId !== one.userId) : [...(replacing ? [] : chosen), one],
     );
 
-  const least = Math.max(2, Math.floor(chosen.length / 2) + 1);
+  const minThreshold = Math.max(2, Math.floor(chosen.length / 2) + 1);
   const send = async (threshold: number) => {
     const ids = chosen.map(({ userId }) => userId);
     if (chosen.length < (replacing ? 1 : 2)) {
@@ -82,10 +82,10 @@ export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
           ))}
         </fieldset>
         {!replacing && (
-          <Select key={least} name="threshold" label={text("name.threshold")} hint={text("name.threshold.hint")}>
-            {Array.from({ length: Math.max(1, chosen.length - least + 1) }, (_, i) => (
-              <option key={i} value={least + i}>
-                {text("some-of", { needed: least + i, all: Math.max(2, chosen.length) })}
+          <Select key={minThreshold} name="threshold" label={text("name.threshold")} hint={text("name.threshold.hint")}>
+            {Array.from({ length: Math.max(1, chosen.length - minThreshold + 1) }, (_, i) => (
+              <option key={i} value={minThreshold + i}>
+                {text("some-of", { needed: minThreshold + i, all: Math.max(2, chosen.length) })}
               </option>
             ))}
           </Select>

@@ -23,7 +23,7 @@ interface Props {
 /** Previews the changes of a weight import, applies them, and then offers undo. */
 export function WeightsPreview({ list, space }: Props) {
   const { rows, weightDecimals } = list.preview;
-  const [isSet, setSet] = useState<boolean | null>(null);
+  const [isApplied, setApplied] = useState<boolean | null>(null);
   const format = (weight: string) => formatWeight(weight, { ...space, weightDecimals });
   // Sends decimal amounts, which stay correct even if the space's weight decimals change meanwhile.
   const send = async (which: "weight" | "weightBefore") => {
@@ -33,10 +33,10 @@ export function WeightsPreview({ list, space }: Props) {
       query: { decimalMark: "POINT" },
       body: new Blob(["userId,weight\n", ...lines]),
     });
-    setSet(which === "weight");
+    setApplied(which === "weight");
   };
-  if (isSet !== null) {
-    return isSet ? (
+  if (isApplied !== null) {
+    return isApplied ? (
       <UndoNotice key="set" undo={text("undo")} onUndo={() => send("weightBefore")}>
         {text("done", { count: rows.length })}
       </UndoNotice>
@@ -45,7 +45,7 @@ export function WeightsPreview({ list, space }: Props) {
     );
   }
 
-  const set = (
+  const applyButton = (
     <>
       <p class="quiet">{text("when")}</p>
       <p>
@@ -64,7 +64,7 @@ export function WeightsPreview({ list, space }: Props) {
       format={format}
       people={text("members")}
       summary={rows.length === 0 ? text("same") : ""}
-      send={set}
+      send={applyButton}
     />
   );
 }

@@ -15,14 +15,14 @@ const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 /** What non-members see in a space's header: a button to join or to ask, or a note that it takes an invitation. */
 export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange(): void }) {
   const [isAsking, setAsking] = useState(false);
-  const [asked, setAsked] = useState(() => readJoinRequestTime(space.id));
+  const [requestedAt, setRequestedAt] = useState(() => readJoinRequestTime(space.id));
   const isGuest = useStore(account) === null;
   if (space.closed) {
     return null;
   }
-  if (asked && !isGuest) {
+  if (requestedAt && !isGuest) {
     return (
-      <PendingJoinRequest space={space} at={asked} onWithdraw={() => setAsked(null)} onAgain={() => setAsking(true)} />
+      <PendingJoinRequest space={space} at={requestedAt} onWithdraw={() => setRequestedAt(null)} onAgain={() => setAsking(true)} />
     );
   }
   if (space.joining === "INVITATION") {
@@ -60,7 +60,7 @@ export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange()
           space={space}
           onClose={() => {
             setAsking(false);
-            setAsked(readJoinRequestTime(space.id));
+            setRequestedAt(readJoinRequestTime(space.id));
             onChange();
           }}
         />

@@ -15,7 +15,7 @@ const text = messages<typeof import("../../../i18n/minutes.en.json")>("minutes")
 /** As in the members' minutes, larger votes are not listed by name. */
 const MAX_VOTERS = 5000;
 
-const wording = () => import("../../meeting/minutes/save-meeting-minutes");
+const importMinutesBuilder = () => import("../../meeting/minutes/save-meeting-minutes");
 
 export async function loadMinutes(
   audit: Audit,
@@ -24,15 +24,15 @@ export async function loadMinutes(
 ): Promise<Schemas["PdfDocument"][]> {
   const archive = await Archive.open(zip);
   if (isMeeting) {
-    return ofMeeting(audit, id, archive);
+    return loadMeetingMinutes(audit, id, archive);
   }
   const vote = await loadVote(audit, id);
   const participants =
     Number(vote.result.result.eligible.voters) > MAX_VOTERS ? null : await participantsIn(audit, id, archive);
-  return [(await wording()).minutesDocument([{ ...vote, participants }], await loadContext(audit))];
+  return [(await importMinutesBuilder()).minutesDocument([{ ...vote, participants }], await loadContext(audit))];
 }
 
-async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Schemas["PdfDocument"][]> {
+async function loadMeetingMinutes(audit: Audit, id: string, archive: Archive): Promise<Schemas["PdfDocument"][]> {
   const request = { path: { id }, auditorLink: audit.auditorLink };
   const { meeting, record, letterCodes, names, firstMeetingAt } = (
     await api.get("/api/v1/auditor-link/meetings/{id}/minutes", request)
@@ -46,7 +46,7 @@ async function ofMeeting(audit: Audit, id: string, archive: Archive): Promise<Sc
     votes.set(proposalId, { ...(await loadVote(audit, proposalId)), statement });
   }
   const known = byId(names);
-  return (await wording()).meetingDocuments({
+  return (await importMinutesBuilder()).meetingDocuments({
     meeting: meeting as unknown as Meeting,
     record,
     journal: shownLines(await jsonLines(archive, "journal.jsonl")),
@@ -93,7 +93,7 @@ async function participantsIn(audit: Audit, id: string, archive: Archive): Promi
     ...flow,
     overriddenBy: flow.path.find(({ delegateId }) => voted.has(delegateId))?.delegateId ?? null,
   }));
-  return (await wording()).participantsOf(ballots, flows, names);
+  return (await importMinutesBuilder()).participantsOf(ballots, flows, names);
 }
 
 async function loadContext({ space }: Audit): Promise<MinutesContext> {

@@ -32,11 +32,11 @@ export default function ArchivedPeople({ source, isAnchored, loadNames, onCompar
   const [chosen, choose] = useState<Names | null>(null);
   const people = useLoaded(async () => {
     const rolls = await readRolls(source);
-    const told: Names[] = [];
+    const namesPerVote: Names[] = [];
     for (const { voteId } of rolls) {
-      told.push((await loadNames?.(voteId)) ?? new Map());
+      namesPerVote.push((await loadNames?.(voteId)) ?? new Map());
     }
-    return { rolls, names: new Map(told.flatMap((names) => [...names])) };
+    return { rolls, names: new Map(namesPerVote.flatMap((names) => [...names])) };
   }, source);
   const names = chosen ?? people.data?.names ?? new Map();
   return (

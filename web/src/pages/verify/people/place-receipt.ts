@@ -20,12 +20,12 @@ export async function placeReceipt(kept: KeptReceipt, source: ArchiveSource): Pr
   const { receipt, receiptSignature } = kept;
   const { readVote, verifyArchive } = await import("../../../audit/verify/verify-vote");
   const archive = await Archive.open(source);
-  const own = archive.votes.includes(receipt.proposalId) ? await nestedArchive(archive, receipt.proposalId) : source;
-  const vote = (await Archive.open(own)).has("vote.json") ? await readVote(own) : null;
+  const voteArchive = archive.votes.includes(receipt.proposalId) ? await nestedArchive(archive, receipt.proposalId) : source;
+  const vote = (await Archive.open(voteArchive)).has("vote.json") ? await readVote(voteArchive) : null;
   if (vote?.id !== receipt.proposalId) {
     return null;
   }
-  const { read, findings: ofVote } = await verifyArchive(own, vote, () => {});
+  const { read, findings: ofVote } = await verifyArchive(voteArchive, vote, () => {});
   const keys = await archive.allLines("keys.txt");
   const findings = new Findings();
   const isGenuine =

@@ -12,7 +12,7 @@ import { showAmount, VoterName } from "./voter-list";
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 
 /** The page shows at most this many differences. The command-line verifier lists all of them. */
-const MOST_SHOWN = 500;
+const MAX_SHOWN = 500;
 
 interface Props {
   rolls: readonly Roll[];
@@ -72,13 +72,13 @@ function Outcome({ rolls, names, people, file, onCompared }: Props & { people: P
         <div key={roll.voteId} class="stack tight">
           {rolls.length > 1 && <h3 dir="auto">{titles[rolls.indexOf(roll)]}</h3>}
           <ul class="findings">
-            {all.slice(0, MOST_SHOWN).map((one) => (
+            {all.slice(0, MAX_SHOWN).map((one) => (
               <li key={one.voter?.id ?? one.listed?.line}>
                 <DifferenceText {...one} roll={roll} names={names} />
               </li>
             ))}
           </ul>
-          {all.length > MOST_SHOWN && <p class="quiet">{text("register.more", { number: all.length })}</p>}
+          {all.length > MAX_SHOWN && <p class="quiet">{text("register.more", { number: all.length })}</p>}
         </div>
       ))}
     </>

@@ -36,10 +36,10 @@ export function VoterName({ voter, names }: { voter: Voter; names: Names }) {
 
 /** The people of one vote by name, with their weights and whether they have voted. */
 export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Names }) {
-  const [at, setAt] = useState(0);
+  const [rollIndex, setRollIndex] = useState(0);
   const [search, setSearch] = useState("");
   const [shown, setShown] = useState(PAGE);
-  const roll = rolls[at] as Roll;
+  const roll = rolls[rollIndex] as Roll;
   const sorted = useMemo(() => {
     const { compare } = new Intl.Collator(language());
     const named = roll.voters.map((voter) => ({ voter, name: nameOf(voter, names) }));
@@ -53,8 +53,8 @@ export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Nam
         <Select
           name="vote"
           label={text("voters.vote")}
-          value={at}
-          onChange={({ currentTarget }) => setAt(Number(currentTarget.value))}
+          value={rollIndex}
+          onChange={({ currentTarget }) => setRollIndex(Number(currentTarget.value))}
         >
           {rolls.map(({ voteId, title }, i) => (
             <option key={voteId} value={i}>{`${formatNumber(i + 1)}. ${title}`}</option>

@@ -16,11 +16,11 @@ export function copyValues(
   isCorrection: boolean,
 ): DraftValues {
   const all = valuesOf(source.meeting ? { ...source, rules: outsideMeeting(source.rules ?? {}) } : source, settings);
-  const stands = (_: unknown, i: number) => !source.withdrawn?.includes(i + 1);
+  const isNotWithdrawn = (_: unknown, i: number) => !source.withdrawn?.includes(i + 1);
   const values = {
     ...all,
-    choices: all.choices.filter(stands),
-    profiles: all.profiles.filter(stands),
+    choices: all.choices.filter(isNotWithdrawn),
+    profiles: all.profiles.filter(isNotWithdrawn),
     rules: rescaled(all.rules, source, scale),
     actions: rescaled(all.actions, source, scale),
   };

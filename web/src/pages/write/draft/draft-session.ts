@@ -76,11 +76,11 @@ export class DraftSession {
         throw problem;
       }
       // If a response was lost, the retry conflicts with its own change.
-      const now = await api.get("/api/v1/proposals/{id}", { path });
-      if (!isPatchApplied(body, now.data)) {
+      const current = await api.get("/api/v1/proposals/{id}", { path });
+      if (!isPatchApplied(body, current.data)) {
         throw problem;
       }
-      return now;
+      return current;
     }
   }
 }

@@ -29,10 +29,10 @@ export function OptionFields({ path = "", system, value, onChange }: Props) {
   const latest = useRef(value);
   latest.current = value;
   const setProfile = (at: number, changed: Partial<Profile>) => {
-    const now = latest.current;
+    const current = latest.current;
     onChange({
-      ...now,
-      profiles: now.choices.map((_, i) => ({ ...(now.profiles[i] ?? NO_PROFILE), ...(i === at && changed) })),
+      ...current,
+      profiles: current.choices.map((_, i) => ({ ...(current.profiles[i] ?? NO_PROFILE), ...(i === at && changed) })),
     });
   };
   const root = useRef<HTMLDivElement>(null);

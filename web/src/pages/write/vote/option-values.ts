@@ -56,8 +56,8 @@ export function withPastedOptions<T extends OptionValues>(values: T, at: number,
 export function validateOptions(system: Kind, values: OptionValues): (FieldProblem | null)[] {
   const { choices, costs, budget, seats, most } = values;
   const filled = filledIndexes(values);
-  const least = system === "election" ? 1 : 2;
-  const rows = [...new Set([...filled, 0, 1])].slice(0, Math.max(least, filled.length));
+  const minOptions = system === "election" ? 1 : 2;
+  const rows = [...new Set([...filled, 0, 1])].slice(0, Math.max(minOptions, filled.length));
   const names = choices.map((choice) => choice.trim().toLowerCase());
   const upTo = (field: string, typed: string, max: number) =>
     errorIf(!/^[1-9]\d*$/.test(typed) || Number(typed) > max, field, text("flaw.number", { most: max }));

@@ -66,10 +66,10 @@ interface SelectProps {
 function RuleSelect({ name, path, scale, own, defaultValue, options, onChange }: SelectProps) {
   const current = own === undefined ? "" : canonicalJson(own);
   const all = options.map(([value, label]) => [canonicalJson(value), label] as const);
-  const [, what] = all.find(([value]) => value === canonicalJson(defaultValue ?? null)) ?? [];
+  const [, defaultLabel] = all.find(([value]) => value === canonicalJson(defaultValue ?? null)) ?? [];
   // A draft created through the API can have a value that this page does not offer.
   const isKnown = current === "" || all.some(([value]) => value === current);
-  const isUnnamed = current === "" ? what === undefined : !isKnown;
+  const isUnnamed = current === "" ? defaultLabel === undefined : !isKnown;
   return (
     <Select
       name={path + name}
@@ -78,10 +78,10 @@ function RuleSelect({ name, path, scale, own, defaultValue, options, onChange }:
       value={current}
       onChange={({ currentTarget }) => onChange(currentTarget.value)}
     >
-      <option value="">{what === undefined ? text("rules.usual") : text("rules.usual.is", { what })}</option>
+      <option value="">{defaultLabel === undefined ? text("rules.usual") : text("rules.usual.is", { what: defaultLabel })}</option>
       {!isKnown && <option value={current}>{text("rules.other")}</option>}
       {all.map(([value, label]) =>
-        label === what && value !== current ? null : (
+        label === defaultLabel && value !== current ? null : (
           <option key={value} value={value}>
             {label}
           </option>

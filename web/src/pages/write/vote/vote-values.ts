@@ -71,12 +71,12 @@ export function choicesOf(values: VoteValues): string[] {
 
 export function validateVote(values: VoteValues): (FieldProblem | null)[] {
   // In a score vote, each option uses 11 answers, one for each score from 0 to 10.
-  const most = Math.floor(MAX_SECRET_ANSWERS / (values.system === "score" ? 11 : 1));
-  const isTooLarge = isSecret(values) && choicesOf(values).length > most;
+  const maxOptions = Math.floor(MAX_SECRET_ANSWERS / (values.system === "score" ? 11 : 1));
+  const isTooLarge = isSecret(values) && choicesOf(values).length > maxOptions;
   return hasOptions(values.system)
     ? [
         ...validateOptions(values.system, values),
-        isTooLarge ? { field: "secret", rule: "", message: text("flaw.secret", { most }) } : null,
+        isTooLarge ? { field: "secret", rule: "", message: text("flaw.secret", { most: maxOptions }) } : null,
       ]
     : [];
 }

@@ -29,7 +29,7 @@ export function annex(records: MeetingRecords): Block[] {
     ...ruleList(shared("rules"), rules(counted)),
     ...headed(text("annex.votes"), [
       ...paragraphs(records.lacksArchive && counted.length > 0 ? text("annex.no-archive") : ""),
-      ...counted.flatMap((vote) => account(vote, records)),
+      ...counted.flatMap((vote) => voteDetails(vote, records)),
     ]),
   ].map((block) => ({ ...block, small: true }));
   return blocks.length === 0
@@ -84,7 +84,7 @@ function scopeOf(having: readonly CountedVote[], all: readonly CountedVote[]): s
 }
 
 /** The rows of a single vote's minutes as a list, which needs less space than their table. */
-function account({ item, vote, label, isRepeated, decided }: CountedVote, records: MeetingRecords): Block[] {
+function voteDetails({ item, vote, label, isRepeated, decided }: CountedVote, records: MeetingRecords): Block[] {
   const { proposal, result, names } = decided;
   const inWords = (rows: readonly string[][]) =>
     rows.map(([name = "", value = ""]) => (name && value ? named(name, value) : name + value));

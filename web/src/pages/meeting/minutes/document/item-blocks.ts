@@ -44,15 +44,15 @@ export function itemBlocks(item: Item, records: MeetingRecords): Block[] {
   ];
   const subheading = (words: string) => paragraphs(words, "SUBHEADING");
   if (amendments.length === 0) {
-    return beside(question, results, subheading(text("vote.on", { number })));
+    return keepWithResults(question, results, subheading(text("vote.on", { number })));
   }
   const last = original
     ? [...subheading(text("text.amended", { number })), ...wording(item, item.text, records, !hasTable)]
     : subheading(text("text.unchanged", { number }));
   return [
-    ...beside(question, [], []),
+    ...keepWithResults(question, [], []),
     ...amendments.flatMap((amendment, i) => amendmentBlocks(item, amendment, i + 1, records)),
-    ...beside(last, results, subheading(text("vote.on", { number }))),
+    ...keepWithResults(last, results, subheading(text("vote.on", { number }))),
   ];
 }
 
@@ -91,7 +91,7 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
         ? ""
         : text("fate.open");
   const heading = paragraphs(text("amendment.by", { number, name: records.nameOf(moverId) }), "SUBHEADING");
-  return beside(
+  return keepWithResults(
     [
       ...heading,
       ...changesOf(baseTextOf(item, amendment), amendment.text, records.context).flatMap((change) =>
@@ -107,7 +107,7 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
  * Keeps a question on the page of its results. If they are too long for that, the results get the `reminder` of their
  * question, and each stays whole.
  */
-function beside(question: Block[], results: Block[][], reminder: Block[]): Block[] {
+function keepWithResults(question: Block[], results: Block[][], reminder: Block[]): Block[] {
   const whole = (blocks: Block[]) => (linesOf(blocks) <= MAX_LINES_TOGETHER ? together(blocks) : blocks);
   const all = [...question, ...results.flat()];
   if (linesOf(all) <= MAX_LINES_TOGETHER || results.flat().length === 0) {

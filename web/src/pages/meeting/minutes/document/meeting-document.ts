@@ -19,7 +19,7 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
     meeting.origin?.kind === "REHEARSAL" ? "document.rehearsal" : record.minutes ? "document" : "document.draft";
   // The title is also at the foot of every page.
   const title = text(kind, { title: meeting.details.title });
-  const closing = section(text("closing"), [...close(records), ...(kind === "document" ? linesToSign(records) : [])]);
+  const closing = section(text("closing"), [...closingBlocks(records), ...(kind === "document" ? linesToSign(records) : [])]);
   const parts = volumes([
     ...opening(records),
     ...attendanceList(records),
@@ -43,7 +43,7 @@ function section(heading: string, [first, ...others]: readonly Block[]): Block[]
   return first ? [...together([{ type: "SECTION", text: heading }, first]), ...others] : [];
 }
 
-function close(records: MeetingRecords): Block[] {
+function closingBlocks(records: MeetingRecords): Block[] {
   const { meeting, context } = records;
   const { details, steps, noticedEndsAt } = meeting;
   const clock = clockOf(records);

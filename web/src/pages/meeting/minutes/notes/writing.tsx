@@ -33,7 +33,7 @@ export default function Writing({ live, children }: { live: LiveMeeting; childre
     );
   }
   const end = async () => {
-    if (await ask("end", live, notes)) {
+    if (await confirmStep("end", live, notes)) {
       await api.post("/api/v1/meetings/{id}/floor/end", { path });
       live.reload();
     }
@@ -43,7 +43,7 @@ export default function Writing({ live, children }: { live: LiveMeeting; childre
     live.reload();
   };
   const finish = async () => {
-    if ((await ask("finish", live, notes)) && (await notes.save(proposedNotes(live.meeting)))) {
+    if ((await confirmStep("finish", live, notes)) && (await notes.save(proposedNotes(live.meeting)))) {
       await api.post("/api/v1/meetings/{id}/floor/finish", { path });
       live.reload();
     }
@@ -87,7 +87,7 @@ export default function Writing({ live, children }: { live: LiveMeeting; childre
   );
 }
 
-async function ask(step: "end" | "finish", { meeting, floor }: LiveMeeting, notes: Notes): Promise<boolean> {
+async function confirmStep(step: "end" | "finish", { meeting, floor }: LiveMeeting, notes: Notes): Promise<boolean> {
   const { data: desk } = await api.get("/api/v1/meetings/{id}/floor/desk", { path: { id: meeting.id } });
   const proposed = meeting.items.flatMap((item) =>
     labelledVotes(item).filter((one) => {

@@ -53,7 +53,7 @@ export default function ChangeList({ before, after, facts, scale, register }: Pr
     <ul class="roll plan-changes">
       {details.map((name) => (
         <Change key={name} label={labelOf(name)}>
-          <Replaced before={[shown(before, name, facts, scale)]} after={[shown(after, name, facts, scale)]} />
+          <Replaced before={[formatDetail(before, name, facts, scale)]} after={[formatDetail(after, name, facts, scale)]} />
         </Change>
       ))}
       {items.map(({ before: old, after: item }, i) =>
@@ -105,7 +105,7 @@ function labelOf(name: Detail): string {
   }
 }
 
-function shown(plan: Plan, name: Detail, { settings }: SpaceFacts, scale: WeightScale): string {
+function formatDetail(plan: Plan, name: Detail, { settings }: SpaceFacts, scale: WeightScale): string {
   switch (name) {
     case "form":
       return text(`form.${plan.form}`);

@@ -75,7 +75,7 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
       ? savePlan(live, plan, values.reason)
       : api.post("/api/v1/meetings", { body: { ...plan, spaceId }, key: keyOf(plan) }).then(({ data }) => data);
   /** Asks before it sends a correction, and before it replaces what another officer has saved. */
-  const isConfirmed = (after: Plan, before: Plan, { scale }: LiveMeeting) => {
+  const confirmChanges = (after: Plan, before: Plan, { scale }: LiveMeeting) => {
     const isOutdated = !isSame(values.stored, before);
     const body = (
       <>
@@ -105,7 +105,7 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
       return leave(live.meeting);
     }
     const before = meeting && storedPlan(meeting, facts);
-    if (!live || !before || (await isConfirmed(plan, before, live))) {
+    if (!live || !before || (await confirmChanges(plan, before, live))) {
       const saved = await save(plan).catch(rethrowAt(planField));
       await leave(saved);
       if (sent && before) {

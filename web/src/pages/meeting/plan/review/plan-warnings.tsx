@@ -34,7 +34,7 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
   const trustees = useGet(hasSecrets ? "/api/v1/spaces/{spaceId}/trustees" : null, { path: { spaceId } }).data;
   const quorum = details.quorum ?? effectiveRules(null, facts.settings).quorum ?? NO_QUORUM;
 
-  const mend = (label: string, changed: Partial<Plan>) => (
+  const fixButton = (label: string, changed: Partial<Plan>) => (
     <ActionButton
       kind="small"
       onPress={() => savePlan(live, { ...plan, ...changed })}
@@ -59,13 +59,13 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
   const warnings = [
     plan.items.some(reveals) && {
       warning: writeText("secret.weights"),
-      remedy: mend(writeText("voters.one-vote"), { items: byHeads }),
+      remedy: fixButton(writeText("voters.one-vote"), { items: byHeads }),
     },
     trustees && cannotOpen(trustees) && { warning: writeText("not.trustees"), remedy: toTrustees },
     origin?.kind === "SECOND_MEETING" &&
       quorum.amount !== "0" && {
         warning: text("second.quorum"),
-        remedy: mend(text("second.no-quorum"), { quorum: NO_QUORUM }),
+        remedy: fixButton(text("second.no-quorum"), { quorum: NO_QUORUM }),
       },
     daysOfNotice(details) < NOTICE_DAYS && {
       warning: text("short-notice", { days: NOTICE_DAYS }),
@@ -75,7 +75,7 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
     hasLetters &&
       !details.paper && {
         warning: text("letters-without-paper"),
-        remedy: hasTwoOfficers(officers) ? mend(text("remedy.paper"), { paper: true }) : edit(text("remedy.teller")),
+        remedy: hasTwoOfficers(officers) ? fixButton(text("remedy.paper"), { paper: true }) : edit(text("remedy.teller")),
       },
   ].flatMap((one) => one || []);
   return warnings.length === 0 ? null : (

@@ -50,9 +50,9 @@ final class BackupCommand implements Callable<Integer> {
                 out.flush();
                 file.complete();
             }
-            backup.noteStored();
+            backup.recordSuccess();
             if (keep > 0) {
-                target.keep(keep);
+                target.deleteAllButNewest(keep);
             }
             spec.commandLine().getOut().println("Saved " + saved + ", in " + target.name());
         } finally {

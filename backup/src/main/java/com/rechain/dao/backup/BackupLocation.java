@@ -32,31 +32,31 @@ record BackupLocation(Storage storage, String name) implements AutoCloseable {
     static BackupLocation of(String address, S3Access access, Instant now) {
         if (address.startsWith(S3)) {
             String path = address.substring(S3.length());
-            int bucket = path.indexOf('/');
-            if (bucket < 1) {
+            int bucketEnd = path.indexOf('/');
+            if (bucketEnd < 1) {
                 throw new BackupException(
                         address + " names no place in a bucket, such as s3://bucket/backups/.");
             }
             int folder = path.lastIndexOf('/') + 1;
             Storage storage =
                     Storages.bucket(
-                            access, path.substring(0, bucket), path.substring(bucket + 1, folder));
-            return new BackupLocation(storage, named(path.substring(folder), now));
+                            access, path.substring(0, bucketEnd), path.substring(bucketEnd + 1, folder));
+            return new BackupLocation(storage, nameOrTimestamp(path.substring(folder), now));
         }
         Path file = Path.of(address).toAbsolutePath();
         if (address.endsWith("/") || Files.isDirectory(file)) {
-            return new BackupLocation(Storages.folder(file), named("", now));
+            return new BackupLocation(Storages.folder(file), nameOrTimestamp("", now));
         }
         Path folder = Objects.requireNonNull(file.getParent(), "a file is in a folder");
         return new BackupLocation(Storages.folder(folder), String.valueOf(file.getFileName()));
     }
 
-    private static String named(String name, Instant now) {
+    private static String nameOrTimestamp(String name, Instant now) {
         return name.isEmpty() ? NAME.format(now) : name;
     }
 
     /** Deletes all backups with a timestamp in their name, except the newest {@code count}. */
-    void keep(int count) throws IOException {
+    void deleteAllButNewest(int count) throws IOException {
         List<String> backups = new ArrayList<>();
         storage.forEachName(file -> {
             if (NAMED_BY_TIME.matcher(file).matches()) {

@@ -24,11 +24,11 @@ public final class BackupMain {
         System.setProperty("slf4j.internal.verbosity", "ERROR");
         System.exit(
                 new CommandLine(new BackupMain())
-                        .setExecutionExceptionHandler(BackupMain::explain)
+                        .setExecutionExceptionHandler(BackupMain::reportFailure)
                         .execute(arguments));
     }
 
-    private static int explain(Exception failure, CommandLine commandLine, ParseResult parsed)
+    private static int reportFailure(Exception failure, CommandLine commandLine, ParseResult parsed)
             throws Exception {
         if (failure instanceof BackupException expected) {
             commandLine.getErr().println(expected.getMessage());

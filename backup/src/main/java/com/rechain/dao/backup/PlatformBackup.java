@@ -31,7 +31,7 @@ final class PlatformBackup {
     private final Settings settings;
     private final Optional<Storage> files;
 
-    private Instant moment = Instant.EPOCH;
+    private Instant takenAt = Instant.EPOCH;
     private long events;
     private long fileCount;
 
@@ -54,7 +54,7 @@ final class PlatformBackup {
             for (SchemaAccess schema : schemas) {
                 snapshots.add(SchemaSnapshot.prepare(schema));
             }
-            moment = begin(snapshots, unread, schemas);
+            takenAt = begin(snapshots, unread, schemas);
             archive = new ArchiveWriter(out, manifest(snapshots));
             for (SchemaSnapshot snapshot : snapshots) {
                 histories.put(snapshot, write(snapshot, unread, archive));
@@ -71,16 +71,16 @@ final class PlatformBackup {
         // The Flyway history comes last, so that no migration runs on a partly loaded schema.
         for (Map.Entry<SchemaSnapshot, byte[]> history : histories.entrySet()) {
             String name = entry(history.getKey(), SchemaSnapshot.HISTORY);
-            archive.text(name, entry -> entry.write(history.getValue()));
+            archive.writeText(name, entry -> entry.write(history.getValue()));
         }
         archive.finish();
         return "%d schemas, %d events on their way and %d files, as of %s"
-                .formatted(schemas.size(), events, fileCount, moment);
+                .formatted(schemas.size(), events, fileCount, takenAt);
     }
 
     /** Records the time of this backup, which prevents the alert about missing backups. */
-    void noteStored() throws SQLException {
-        LastBackupTime.note(settings.schemas(), moment);
+    void recordSuccess() throws SQLException {
+        LastBackupTime.store(settings.schemas(), takenAt);
     }
 
     /**
@@ -107,7 +107,7 @@ final class PlatformBackup {
                     snapshot.schema().schemaName(),
                     new Manifest.Schema(snapshot.server(), snapshot.migration()));
         }
-        return Manifest.of(moment, schemas, files.isPresent());
+        return Manifest.of(takenAt, schemas, files.isPresent());
     }
 
     /** Writes all tables except Flyway's history, which is returned as SQL instead. */
@@ -119,7 +119,7 @@ final class PlatformBackup {
                             ? out -> events += unread.write(snapshot.schema(), out)
                             : SchemaSnapshot.RowsAhead.NONE;
             if (!table.equals(SchemaSnapshot.HISTORY)) {
-                archive.text(entry(snapshot, table), out -> snapshot.write(table, out, ahead));
+                archive.writeText(entry(snapshot, table), out -> snapshot.write(table, out, ahead));
             }
         }
         ByteArrayOutputStream history = new ByteArrayOutputStream();
@@ -136,7 +136,7 @@ final class PlatformBackup {
             // A moderator may have removed it just now.
             if (file.isPresent()) {
                 try (InputStream content = file.get()) {
-                    archive.compressed(FILES + name, content::transferTo);
+                    archive.writeStored(FILES + name, content::transferTo);
                 }
                 fileCount++;
             }

@@ -58,7 +58,7 @@ final class PlatformRestore implements AutoCloseable {
             connect(plan.manifest());
             try (ConsumerOffsets offsets =
                     new ConsumerOffsets(settings.kafka(), List.copyOf(schemas.keySet()))) {
-                tryServers(plan, offsets, replace);
+                checkServers(plan, offsets, replace);
                 copyFiles(plan, backup);
                 // Check again, because copying may have taken hours.
                 offsets.awaitNoConsumers();
@@ -94,16 +94,16 @@ final class PlatformRestore implements AutoCloseable {
         }
     }
 
-    private void tryServers(RestorePlan plan, ConsumerOffsets offsets, boolean replace)
+    private void checkServers(RestorePlan plan, ConsumerOffsets offsets, boolean replace)
             throws SQLException {
         offsets.awaitNoConsumers();
         if (!replace && !schema(FIRST).isUnfinished()) {
             requireNoData();
         }
         for (Schema name : schemas.keySet()) {
-            schema(name).tryOut(plan.schemas().getOrDefault(name, new SchemaRequirements()));
+            schema(name).preflight(plan.schemas().getOrDefault(name, new SchemaRequirements()));
         }
-        offsets.tryOut();
+        offsets.checkPermission();
         // Safe before the restore is certain: Redis holds only data that may be lost.
         settings.redis().clear();
     }
@@ -148,10 +148,10 @@ final class PlatformRestore implements AutoCloseable {
     private void load(RestorePlan plan, ArchiveReader backup) throws SQLException, IOException {
         backup.read(this::loadTable);
         // A backup cannot contain its own time of completion, so record the backup here.
-        LastBackupTime.note(settings.schemas(), Instant.parse(plan.manifest().takenAt()));
+        LastBackupTime.store(settings.schemas(), Instant.parse(plan.manifest().takenAt()));
         for (SchemaRestore schema : schemas.sequencedValues().reversed()) {
             schema.endLogOrigin();
-            schema.forgetKeysOfEndedVotes();
+            schema.deleteKeysOfEndedVotes();
             schema.finish();
         }
     }

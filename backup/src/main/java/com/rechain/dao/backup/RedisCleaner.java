@@ -27,9 +27,9 @@ import redis.clients.jedis.resps.ScanResult;
  */
 record RedisCleaner(String mode, String urls, String masterName) {
     private static final int SLOTS_COLUMN = 8;
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     // Emptying a large server takes seconds.
-    private static final int ANSWER_MILLIS = 60_000;
+    private static final int READ_TIMEOUT_MILLIS = 60_000;
 
     void clear() {
         List<Server> known =
@@ -142,8 +142,8 @@ record RedisCleaner(String mode, String urls, String masterName) {
                             .user(user)
                             .password(user == null && password.isEmpty() ? null : password)
                             .database(database())
-                            .connectionTimeoutMillis(CONNECT_MILLIS)
-                            .socketTimeoutMillis(ANSWER_MILLIS)
+                            .connectionTimeoutMillis(CONNECT_TIMEOUT_MILLIS)
+                            .socketTimeoutMillis(READ_TIMEOUT_MILLIS)
                             .build());
         }
 

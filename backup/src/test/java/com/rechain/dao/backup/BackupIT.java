@@ -220,7 +220,7 @@ class BackupIT {
                 Storage files = settings.files()) {
             PlatformBackup backup = new PlatformBackup(settings, Optional.of(files));
             backup.write(out);
-            backup.noteStored();
+            backup.recordSuccess();
         }
         return file;
     }

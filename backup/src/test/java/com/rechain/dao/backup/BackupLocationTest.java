@@ -69,7 +69,7 @@ class BackupLocationTest {
             Files.createFile(folder.resolve(name));
         }
 
-        place(folder.toString()).keep(2);
+        place(folder.toString()).deleteAllButNewest(2);
 
         try (var files = Files.list(folder)) {
             assertThat(files.map(file -> file.getFileName().toString()))

@@ -181,7 +181,7 @@ abstract class RefusedRestores extends RestoreFixture {
             backup.read((name, content) -> {
                 String text = new String(content.readAllBytes(), UTF_8);
                 String changed = name.equals(entry) ? text.replace(from, to) : text;
-                archive.text(name, written -> written.write(changed.getBytes(UTF_8)));
+                archive.writeText(name, written -> written.write(changed.getBytes(UTF_8)));
             });
             archive.finish();
         }

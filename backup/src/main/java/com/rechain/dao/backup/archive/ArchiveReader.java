@@ -55,13 +55,13 @@ public final class ArchiveReader {
             }
             byte[] json = zip.readAllBytes();
             Manifest manifest = Manifest.read(json);
-            note(found, Checksum.sha256().digest(json), Manifest.NAME);
+            appendChecksum(found, Checksum.sha256().digest(json), Manifest.NAME);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().equals(ArchiveWriter.CHECKSUMS)) {
                     compare(found.toString(), new String(zip.readAllBytes(), UTF_8));
                     return manifest;
                 }
-                note(found, pass(entry.getName(), zip, entries), entry.getName());
+                appendChecksum(found, readEntry(entry.getName(), zip, entries), entry.getName());
             }
             throw new BackupException(INCOMPLETE);
         } catch (EOFException | ZipException e) {
@@ -77,7 +77,7 @@ public final class ArchiveReader {
     }
 
     /** Passes on an entry, and returns its checksum. */
-    private static byte[] pass(String name, InputStream zip, Entries entries) throws IOException {
+    private static byte[] readEntry(String name, InputStream zip, Entries entries) throws IOException {
         MessageDigest digest = Checksum.sha256();
         InputStream content = new Content(new DigestInputStream(zip, digest));
         entries.next(name, content);
@@ -85,7 +85,7 @@ public final class ArchiveReader {
         return digest.digest();
     }
 
-    private static void note(StringBuilder found, byte[] digest, String name) {
+    private static void appendChecksum(StringBuilder found, byte[] digest, String name) {
         found.append(HexFormat.of().formatHex(digest)).append("  ").append(name).append('\n');
     }
 

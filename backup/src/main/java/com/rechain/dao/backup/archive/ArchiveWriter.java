@@ -20,14 +20,14 @@ public final class ArchiveWriter {
     static final String CHECKSUMS = "checksums.txt";
 
     // Shrinks text to a fifth. A higher level would be slower than reading the databases.
-    private static final int FAST = 3;
+    private static final int FAST_LEVEL = 3;
 
     private final ZipOutputStream zip;
     private final StringBuilder checksums = new StringBuilder();
 
     public ArchiveWriter(OutputStream out, Manifest manifest) throws IOException {
         this.zip = new ZipOutputStream(out, UTF_8);
-        write(Manifest.NAME, FAST, entry -> entry.write(manifest.write()));
+        write(Manifest.NAME, FAST_LEVEL, entry -> entry.write(manifest.write()));
     }
 
     /** Writes the content of an entry. */
@@ -36,17 +36,17 @@ public final class ArchiveWriter {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    public void text(String name, Content content) throws IOException {
-        write(name, FAST, content);
+    public void writeText(String name, Content content) throws IOException {
+        write(name, FAST_LEVEL, content);
     }
 
     /** Writes an entry without compression, for content that is compressed already. */
-    public void compressed(String name, Content content) throws IOException {
+    public void writeStored(String name, Content content) throws IOException {
         write(name, Deflater.NO_COMPRESSION, content);
     }
 
     public void finish() throws IOException {
-        zip.setLevel(FAST);
+        zip.setLevel(FAST_LEVEL);
         zip.putNextEntry(new ZipEntry(CHECKSUMS));
         zip.write(checksums.toString().getBytes(UTF_8));
         zip.closeEntry();

@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 /** Writes rows as INSERT statements of many rows each. */
 public final class InsertStatements implements AutoCloseable {
     // Large enough for fast inserts, and far below a server's max_allowed_packet.
-    private static final int ENOUGH = 256 << 10;
+    private static final int FLUSH_BYTES = 256 << 10;
 
     private final OutputStream out;
-    private final byte[] begin;
-    private final ByteArrayOutputStream rows = new ByteArrayOutputStream(2 * ENOUGH);
+    private final byte[] prefix;
+    private final ByteArrayOutputStream rows = new ByteArrayOutputStream(2 * FLUSH_BYTES);
 
     public InsertStatements(OutputStream out, String table, List<String> columns) {
         this.out = out;
-        this.begin =
+        this.prefix =
                 "INSERT INTO %s (%s) VALUES "
                         .formatted(
                                 quoted(table),
@@ -44,19 +44,19 @@ public final class InsertStatements implements AutoCloseable {
             separator = ',';
         }
         rows.write(')');
-        if (rows.size() >= ENOUGH) {
-            end();
+        if (rows.size() >= FLUSH_BYTES) {
+            flush();
         }
     }
 
     @Override
     public void close() throws IOException {
-        end();
+        flush();
     }
 
-    private void end() throws IOException {
+    private void flush() throws IOException {
         if (rows.size() > 0) {
-            out.write(begin);
+            out.write(prefix);
             rows.writeTo(out);
             out.write(";\n".getBytes(UTF_8));
             rows.reset();

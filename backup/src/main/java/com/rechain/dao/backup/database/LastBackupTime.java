@@ -14,23 +14,23 @@ import java.util.List;
  * exports its age as a metric for an alert.
  */
 public final class LastBackupTime {
-    private static final String NOTE = "UPDATE installation SET backed_up_at = ? WHERE id = 1";
+    private static final String UPDATE_TIME = "UPDATE installation SET backed_up_at = ? WHERE id = 1";
     private static final int UNKNOWN_COLUMN = 1054;
 
     private LastBackupTime() {}
 
     /** Stores the time. Does nothing if the schema is too old to have the column. */
-    public static void note(List<SchemaAccess> schemas, Instant moment) throws SQLException {
+    public static void store(List<SchemaAccess> schemas, Instant moment) throws SQLException {
         for (SchemaAccess schema : schemas) {
             if (schema.schema() == Schema.NOTIFICATIONS) {
-                note(schema, moment);
+                store(schema, moment);
             }
         }
     }
 
-    private static void note(SchemaAccess schema, Instant moment) throws SQLException {
+    private static void store(SchemaAccess schema, Instant moment) throws SQLException {
         try (Connection connection = schema.connect();
-                PreparedStatement sql = connection.prepareStatement(NOTE)) {
+                PreparedStatement sql = connection.prepareStatement(UPDATE_TIME)) {
             sql.setObject(1, LocalDateTime.ofInstant(moment, ZoneOffset.UTC));
             sql.executeUpdate();
         } catch (SQLException e) {

@@ -14,14 +14,14 @@ import java.util.List;
 public final class OutboxLeases implements AutoCloseable {
     // Waits for a batch that is being sent, which takes at most 15 seconds if Kafka hangs.
     private static final String SET_LOCK_TIMEOUT = "SET SESSION innodb_lock_wait_timeout = 30";
-    private static final String LEASES = "SELECT id FROM outbox_lease ORDER BY id FOR UPDATE";
+    private static final String LOCK_LEASES = "SELECT id FROM outbox_lease ORDER BY id FOR UPDATE";
 
     // Rows are locked too: a relay that sends right after a commit takes no lease, but deletes its
     // rows afterwards.
-    private static final String ROWS =
+    private static final String LOCK_ROWS =
             "SELECT sequence FROM outbox FORCE INDEX (PRIMARY) FOR UPDATE";
 
-    private final List<Connection> holders = new ArrayList<>();
+    private final List<Connection> connections = new ArrayList<>();
 
     private OutboxLeases() {}
 
@@ -31,10 +31,10 @@ public final class OutboxLeases implements AutoCloseable {
         try {
             // Open all connections first, because relaying stops as soon as one lease is locked.
             for (SchemaAccess schema : schemas) {
-                leases.holders.add(schema.connect());
+                leases.connections.add(schema.connect());
             }
-            for (Connection holder : leases.holders) {
-                leases.lock(holder);
+            for (Connection connection : leases.connections) {
+                leases.lock(connection);
             }
             taken = true;
             return leases;
@@ -45,13 +45,13 @@ public final class OutboxLeases implements AutoCloseable {
         }
     }
 
-    private void lock(Connection holder) throws SQLException {
+    private void lock(Connection connection) throws SQLException {
         // READ COMMITTED takes no gap locks, so the services can still insert events.
-        holder.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        holder.setAutoCommit(false);
-        try (Statement sql = holder.createStatement()) {
+        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+        connection.setAutoCommit(false);
+        try (Statement sql = connection.createStatement()) {
             sql.execute(SET_LOCK_TIMEOUT);
-            for (String query : List.of(LEASES, ROWS)) {
+            for (String query : List.of(LOCK_LEASES, LOCK_ROWS)) {
                 try (ResultSet rows = sql.executeQuery(query)) {
                     while (rows.next()) {
                         // Reading a row locks it.
@@ -64,10 +64,10 @@ public final class OutboxLeases implements AutoCloseable {
     /** Lets the services send events again. */
     @Override
     public void close() throws SQLException {
-        for (Connection holder : holders) {
+        for (Connection connection : connections) {
             // Without a commit, the server rolls back.
-            holder.close();
+            connection.close();
         }
-        holders.clear();
+        connections.clear();
     }
 }

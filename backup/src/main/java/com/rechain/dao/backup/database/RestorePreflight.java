@@ -17,10 +17,10 @@ import java.util.Map;
  */
 final class RestorePreflight {
     // An upper bound for the bytes that the protocol adds to a statement.
-    private static final int PACKET_HEAD = 16;
+    private static final int PACKET_OVERHEAD = 16;
 
     // DROP comes first, so that an account without that privilege leaves no table behind.
-    private static final List<String> RIGHTS =
+    private static final List<String> PRIVILEGE_CHECKS =
             List.of(
                     "DROP TABLE IF EXISTS %s, %s".formatted(TRIAL, RENAMED_TRIAL),
                     "CREATE TABLE %s (id INT PRIMARY KEY)".formatted(TRIAL),
@@ -41,14 +41,14 @@ final class RestorePreflight {
      * @throws BackupException if the server refuses something
      */
     void run(SchemaRequirements saved) throws SQLException {
-        requirePacketsOf(saved.longestStatement() + PACKET_HEAD);
+        requirePacketsOf(saved.longestStatement() + PACKET_OVERHEAD);
         sql.setEscapeProcessing(false);
         sql.execute(TableDump.SESSION);
-        for (String statement : RIGHTS) {
+        for (String statement : PRIVILEGE_CHECKS) {
             require(statement, "cannot be changed");
         }
         for (Map.Entry<String, String> table : saved.definitions().entrySet()) {
-            require(apart(table.getValue()), "does not take the table " + table.getKey());
+            require(asTrialTable(table.getValue()), "does not take the table " + table.getKey());
             sql.execute("DROP TABLE " + TRIAL);
         }
     }
@@ -58,7 +58,7 @@ final class RestorePreflight {
      * references to real tables. Those names must be unique, and the real tables may be of another
      * version.
      */
-    private static String apart(String definition) {
+    private static String asTrialTable(String definition) {
         return RestoreTables.redirected(definition, TRIAL)
                 .replaceAll("CONSTRAINT `[^`]+` ", "")
                 .replaceAll("REFERENCES `[^`]+`", "REFERENCES " + RENAMED_TRIAL);

@@ -23,7 +23,7 @@ public final class SchemaRestore implements AutoCloseable {
     private static final int STATEMENTS_IN_A_TRANSACTION = 16;
 
     /** Tables that have rows even in a new, unused installation. */
-    private static final Set<String> FILLED_AT_FIRST =
+    private static final Set<String> SEEDED_TABLES =
             Set.of(
                     SchemaSnapshot.HISTORY,
                     "heartbeat",
@@ -82,7 +82,7 @@ public final class SchemaRestore implements AutoCloseable {
     }
 
     /** Tests whether the server can load {@code saved}. Changes no table of the platform. */
-    public void tryOut(SchemaRequirements saved) throws SQLException {
+    public void preflight(SchemaRequirements saved) throws SQLException {
         try (Statement sql = connection.createStatement()) {
             new RestorePreflight(access.schema(), sql).run(saved);
         }
@@ -105,7 +105,7 @@ public final class SchemaRestore implements AutoCloseable {
         try (Statement sql = connection.createStatement()) {
             for (String table : tables) {
                 String any = "SELECT 1 FROM %s LIMIT 1".formatted(InsertStatements.quoted(table));
-                if (!FILLED_AT_FIRST.contains(table)) {
+                if (!SEEDED_TABLES.contains(table)) {
                     try (ResultSet row = sql.executeQuery(any)) {
                         if (row.next()) {
                             return true;
@@ -168,7 +168,7 @@ public final class SchemaRestore implements AutoCloseable {
      * vote may have been decrypted since the backup, and a second total would show the lost
      * ballots.
      */
-    public void forgetKeysOfEndedVotes() throws SQLException {
+    public void deleteKeysOfEndedVotes() throws SQLException {
         if (tables().contains("secret_election")) {
             execute(
                     "UPDATE secret_election SET sealed_keys = NULL WHERE proposal_id IN (SELECT proposal_id FROM box WHERE ends_at <= UTC_TIMESTAMP(6))");

@@ -47,7 +47,7 @@ public final class SchemaSnapshot implements AutoCloseable {
     /** Connects, so that {@link #begin} takes only a moment. */
     public static SchemaSnapshot prepare(SchemaAccess access) throws SQLException {
         SchemaSnapshot snapshot = new SchemaSnapshot(access.schema(), access.connect());
-        if (snapshot.text("SELECT VERSION()").contains("Vitess")) {
+        if (snapshot.queryString("SELECT VERSION()").contains("Vitess")) {
             snapshot.close();
             throw new BackupException(
                     "Schema %s is sharded by Vitess, which has no snapshot of all shards. Use the"
@@ -100,7 +100,7 @@ public final class SchemaSnapshot implements AutoCloseable {
 
     /** The version of the latest migration. */
     public String migration() throws SQLException {
-        return text(LATEST_MIGRATION);
+        return queryString(LATEST_MIGRATION);
     }
 
     /**
@@ -128,7 +128,7 @@ public final class SchemaSnapshot implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    private String text(String select) throws SQLException {
+    private String queryString(String select) throws SQLException {
         try (Statement sql = connection.createStatement();
                 ResultSet row = sql.executeQuery(select)) {
             return row.next() ? String.valueOf(row.getString(1)) : "";

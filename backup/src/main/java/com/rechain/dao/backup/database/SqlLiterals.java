@@ -74,19 +74,19 @@ public final class SqlLiterals {
         out.write('\'');
         for (byte next : value) {
             switch (next) {
-                case '\'' -> escaped('\'', out);
-                case '\\' -> escaped('\\', out);
-                case '\n' -> escaped('n', out);
-                case '\r' -> escaped('r', out);
-                case 0 -> escaped('0', out);
-                case 26 -> escaped('Z', out);
+                case '\'' -> writeEscape('\'', out);
+                case '\\' -> writeEscape('\\', out);
+                case '\n' -> writeEscape('n', out);
+                case '\r' -> writeEscape('r', out);
+                case 0 -> writeEscape('0', out);
+                case 26 -> writeEscape('Z', out);
                 default -> out.write(next);
             }
         }
         out.write('\'');
     }
 
-    private static void escaped(char letter, OutputStream out) throws IOException {
+    private static void writeEscape(char letter, OutputStream out) throws IOException {
         out.write('\\');
         out.write(letter);
     }

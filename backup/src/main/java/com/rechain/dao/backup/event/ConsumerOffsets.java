@@ -31,7 +31,7 @@ public final class ConsumerOffsets implements AutoCloseable {
     public void awaitNoConsumers() {
         long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
         for (Schema consumer : schemas) {
-            while (kafka.runs(consumer)) {
+            while (kafka.isRunning(consumer)) {
                 if (System.nanoTime() > end) {
                     throw new BackupException(
                             consumer.service()
@@ -43,20 +43,20 @@ public final class ConsumerOffsets implements AutoCloseable {
     }
 
     /** Tests the permission to set offsets, by setting them to their current values. */
-    public void tryOut() {
-        Map<TopicPartition, Long> oldest = kafka.begins(partitions());
+    public void checkPermission() {
+        Map<TopicPartition, Long> oldest = kafka.earliestOffsets(partitions());
         for (Schema consumer : Schema.values()) {
             Map<TopicPartition, Long> next = new HashMap<>(oldest);
             next.putAll(kafka.applied(consumer));
-            continueAt(consumer, next);
+            setOffsets(consumer, next);
         }
     }
 
     /** Skips all events in Kafka, because they describe changes that the restored data lack. */
     public void skipAll() {
-        Map<TopicPartition, Long> ends = kafka.ends(partitions());
+        Map<TopicPartition, Long> ends = kafka.endOffsets(partitions());
         for (Schema consumer : Schema.values()) {
-            continueAt(consumer, ends);
+            setOffsets(consumer, ends);
         }
     }
 
@@ -64,11 +64,11 @@ public final class ConsumerOffsets implements AutoCloseable {
         return kafka.partitions(UnreadEvents.topics(List.of(Schema.values())));
     }
 
-    private void continueAt(Schema consumer, Map<TopicPartition, Long> positions) {
+    private void setOffsets(Schema consumer, Map<TopicPartition, Long> positions) {
         Map<TopicPartition, Long> own = new HashMap<>(positions);
         own.keySet().removeIf(part -> !consumer.readTopics().contains(part.topic()));
         if (!own.isEmpty()) {
-            kafka.continueAt(consumer, own);
+            kafka.setOffsets(consumer, own);
         }
     }
 

@@ -24,7 +24,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
 /** Reads and sets offsets in the Kafka topics of the platform. */
 final class KafkaAdmin implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Admin admin;
 
@@ -34,9 +34,9 @@ final class KafkaAdmin implements AutoCloseable {
 
     /** The partitions of the given topics. Topics that do not exist are ignored. */
     Set<TopicPartition> partitions(Collection<String> topics) {
-        Set<String> existing = new HashSet<>(answer(admin.listTopics().names()));
+        Set<String> existing = new HashSet<>(awaitOrFail(admin.listTopics().names()));
         existing.retainAll(topics);
-        return answer(admin.describeTopics(existing).allTopicNames()).values().stream()
+        return awaitOrFail(admin.describeTopics(existing).allTopicNames()).values().stream()
                 .flatMap(topic ->
                         topic.partitions().stream()
                                 .map(part -> new TopicPartition(topic.name(), part.partition())))
@@ -44,20 +44,20 @@ final class KafkaAdmin implements AutoCloseable {
     }
 
     /** For each partition, the offset after the last event. */
-    Map<TopicPartition, Long> ends(Set<TopicPartition> partitions) {
+    Map<TopicPartition, Long> endOffsets(Set<TopicPartition> partitions) {
         return positions(partitions, OffsetSpec.latest());
     }
 
     /** For each partition, the offset of the oldest retained event. */
-    Map<TopicPartition, Long> begins(Set<TopicPartition> partitions) {
+    Map<TopicPartition, Long> earliestOffsets(Set<TopicPartition> partitions) {
         return positions(partitions, OffsetSpec.earliest());
     }
 
     private Map<TopicPartition, Long> positions(Set<TopicPartition> partitions, OffsetSpec which) {
-        Map<TopicPartition, OffsetSpec> question =
+        Map<TopicPartition, OffsetSpec> request =
                 partitions.stream().collect(Collectors.toMap(Function.identity(), _ -> which));
         Map<TopicPartition, Long> positions = new HashMap<>();
-        answer(admin.listOffsets(question).all())
+        awaitOrFail(admin.listOffsets(request).all())
                 .forEach((partition, position) -> positions.put(partition, position.offset()));
         return positions;
     }
@@ -82,7 +82,7 @@ final class KafkaAdmin implements AutoCloseable {
     }
 
     /** Whether an instance of the service is connected. */
-    boolean runs(Schema reader) {
+    boolean isRunning(Schema reader) {
         String group = reader.service();
         try {
             ConsumerGroupDescription description =
@@ -99,11 +99,11 @@ final class KafkaAdmin implements AutoCloseable {
     }
 
     /** Sets the committed offsets of a service, which must be stopped. */
-    void continueAt(Schema reader, Map<TopicPartition, Long> positions) {
+    void setOffsets(Schema reader, Map<TopicPartition, Long> positions) {
         Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
         positions.forEach(
                 (partition, position) -> committed.put(partition, new OffsetAndMetadata(position)));
-        answer(admin.alterConsumerGroupOffsets(reader.service(), committed).all());
+        awaitOrFail(admin.alterConsumerGroupOffsets(reader.service(), committed).all());
     }
 
     private static void requireUnknownGroup(ExecutionException failure) {
@@ -112,7 +112,7 @@ final class KafkaAdmin implements AutoCloseable {
         }
     }
 
-    private static <T> T answer(KafkaFuture<T> future) {
+    private static <T> T awaitOrFail(KafkaFuture<T> future) {
         try {
             return await(future);
         } catch (ExecutionException e) {
@@ -122,7 +122,7 @@ final class KafkaAdmin implements AutoCloseable {
 
     private static <T> T await(KafkaFuture<T> future) throws ExecutionException {
         try {
-            return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw failed(e);
         } catch (InterruptedException e) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Reads events from Kafka and writes them as INSERT statements for the outbox that they came from.
  */
 final class OutboxDump {
-    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(30);
     private static final List<String> COLUMNS =
             List.of(
                     "aggregate_id",
@@ -63,12 +63,12 @@ final class OutboxDump {
             ranges.forEach((partition, range) -> kafka.seek(partition, range.begin()));
             long count = 0;
             while (!isComplete(kafka)) {
-                ConsumerRecords<byte[], byte[]> next = kafka.poll(MAX_PAUSE);
-                if (next.isEmpty() && !isComplete(kafka)) {
+                ConsumerRecords<byte[], byte[]> batch = kafka.poll(POLL_TIMEOUT);
+                if (batch.isEmpty() && !isComplete(kafka)) {
                     throw new BackupException("Kafka does not deliver the events that it has.");
                 }
-                for (ConsumerRecord<byte[], byte[]> event : next) {
-                    if (isMarked(event) && isOurs(event)) {
+                for (ConsumerRecord<byte[], byte[]> event : batch) {
+                    if (isMarked(event) && isValidEvent(event)) {
                         rows.add(row(event));
                         count++;
                     }
@@ -89,7 +89,7 @@ final class OutboxDump {
     }
 
     /** Whether the record is a valid event. The services skip other records, too. */
-    private static boolean isOurs(ConsumerRecord<byte[], byte[]> event) {
+    private static boolean isValidEvent(ConsumerRecord<byte[], byte[]> event) {
         return event.key() != null
                 && event.value() != null
                 && header(event, "event-id") != null

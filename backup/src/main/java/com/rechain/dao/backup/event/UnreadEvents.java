@@ -36,13 +36,13 @@ public final class UnreadEvents implements AutoCloseable {
         this.settings = Map.copyOf(settings);
         this.schemas = List.copyOf(schemas);
         this.kafka = new KafkaAdmin(settings);
-        kafka.begins(kafka.partitions(topics(schemas)));
+        kafka.earliestOffsets(kafka.partitions(topics(schemas)));
     }
 
     public void mark() {
         Set<TopicPartition> partitions = kafka.partitions(topics(schemas));
-        Map<TopicPartition, Long> oldest = kafka.begins(partitions);
-        Map<TopicPartition, Long> begins = kafka.ends(partitions);
+        Map<TopicPartition, Long> oldest = kafka.earliestOffsets(partitions);
+        Map<TopicPartition, Long> begins = kafka.endOffsets(partitions);
         Map<TopicPartition, Long> ends = Map.copyOf(begins);
         for (Schema reader : schemas) {
             Map<TopicPartition, Long> applied = kafka.applied(reader);

@@ -32,7 +32,7 @@ final class FolderStorage implements Storage {
     private static final String UNFINISHED = ".part";
 
     /** An unfinished file that is older than this was left by a killed process. */
-    private static final Duration GIVEN_UP = Duration.ofDays(1);
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -64,18 +64,18 @@ final class FolderStorage implements Storage {
         Path file = path(name);
         Path folder = Objects.requireNonNull(file.getParent());
         createFolders(root.relativize(folder));
-        deleteGivenUp(folder);
+        deleteAbandoned(folder);
         Path temporary = file.resolveSibling(HIDDEN + file.getFileName() + UNFINISHED);
         Files.deleteIfExists(temporary);
         Set<StandardOpenOption> create =
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         FileChannel channel = FileChannel.open(temporary, create, OWNER_ONLY);
-        handOver(temporary);
+        inheritOwner(temporary);
         return new Written(channel, temporary, file);
     }
 
-    private static void deleteGivenUp(Path folder) throws IOException {
-        long limit = System.currentTimeMillis() - GIVEN_UP.toMillis();
+    private static void deleteAbandoned(Path folder) throws IOException {
+        long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
         try (DirectoryStream<Path> unfinished =
                 Files.newDirectoryStream(folder, HIDDEN + "*" + UNFINISHED)) {
             for (Path file : unfinished) {
@@ -93,13 +93,13 @@ final class FolderStorage implements Storage {
             folder = folder.resolve(name);
             if (!Files.isDirectory(folder)) {
                 Files.createDirectories(folder);
-                handOver(folder);
+                inheritOwner(folder);
             }
         }
     }
 
     /** Gives a new file or folder the same owner as its parent folder. */
-    private static void handOver(Path created) throws IOException {
+    private static void inheritOwner(Path created) throws IOException {
         UserPrincipal owner = Files.getOwner(created.getParent());
         if (!owner.equals(Files.getOwner(created))) {
             try {

@@ -9,16 +9,16 @@ import java.util.function.BooleanSupplier;
 
 /** A backing server that is a child process. */
 public class ProcessServer implements BackingServer {
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
     private final ChildProcess process;
     private final int port;
-    private final BooleanSupplier answers;
+    private final BooleanSupplier readinessCheck;
 
-    public ProcessServer(ProcessSpec spec, int port, BooleanSupplier answers) {
+    public ProcessServer(ProcessSpec spec, int port, BooleanSupplier readinessCheck) {
         this.process = new ChildProcess(spec);
         this.port = port;
-        this.answers = answers;
+        this.readinessCheck = readinessCheck;
     }
 
     @Override
@@ -57,7 +57,7 @@ public class ProcessServer implements BackingServer {
 
     @Override
     public void stop() {
-        process.stop(STOP_LIMIT);
+        process.stop(STOP_TIMEOUT);
     }
 
     @Override
@@ -79,6 +79,6 @@ public class ProcessServer implements BackingServer {
         if (!process.alive()) {
             throw process.failure(ChildProcess.ENDED);
         }
-        return answers.getAsBoolean();
+        return readinessCheck.getAsBoolean();
     }
 }

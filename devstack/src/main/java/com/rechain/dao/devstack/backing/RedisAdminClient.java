@@ -21,7 +21,7 @@ public final class RedisAdminClient {
      *
      * @throws IllegalStateException if Redis refuses the command, with its error message
      */
-    static List<String> ask(int port, List<String> command) {
+    static List<String> send(int port, List<String> command) {
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
             socket.setSoTimeout(TIMEOUT_MILLIS);
             write(command, socket.getOutputStream());
@@ -33,8 +33,8 @@ public final class RedisAdminClient {
         }
     }
 
-    public static List<String> ask(int port, String... command) {
-        return ask(port, List.of(command));
+    public static List<String> send(int port, String... command) {
+        return send(port, List.of(command));
     }
 
     private static void write(List<String> command, OutputStream out) throws IOException {
@@ -47,7 +47,7 @@ public final class RedisAdminClient {
     }
 
     private static void read(DataInputStream in, List<String> items) throws IOException {
-        String head = line(in);
+        String head = readLine(in);
         String rest = head.substring(1);
         switch (head.charAt(0)) {
             case '-' -> throw new IllegalStateException(rest);
@@ -66,11 +66,11 @@ public final class RedisAdminClient {
             return "";
         }
         byte[] bytes = in.readNBytes(length);
-        line(in);
+        readLine(in);
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static String line(DataInputStream in) throws IOException {
+    private static String readLine(DataInputStream in) throws IOException {
         StringBuilder line = new StringBuilder();
         for (byte next = in.readByte(); next != '\n'; next = in.readByte()) {
             if (next != '\r') {

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 
 /** A Redis Cluster of three masters, each with a third of the slots. */
 public final class RedisCluster implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final int MASTERS = 3;
     private static final int SLOTS = 16_384;
     // A node's cluster bus listens on the node's port plus this offset.
-    private static final int BUS = 10_000;
+    private static final int BUS_PORT_OFFSET = 10_000;
 
     private final List<ProcessServer> nodes;
 
@@ -49,17 +49,17 @@ public final class RedisCluster implements AutoCloseable {
     /** Starts the nodes, assigns the slots, and waits until every node knows all slots. */
     public void start() {
         nodes.forEach(ProcessServer::start);
-        nodes.forEach(node -> node.awaitReady(LIMIT));
+        nodes.forEach(node -> node.awaitReady(START_TIMEOUT));
         for (int i = 0; i < MASTERS; i++) {
             List<String> command = new ArrayList<>(List.of("CLUSTER", "ADDSLOTS"));
             for (int slot = i * SLOTS / MASTERS; slot < (i + 1) * SLOTS / MASTERS; slot++) {
                 command.add(Integer.toString(slot));
             }
-            RedisAdminClient.ask(port(i), command);
-            RedisAdminClient.ask(
+            RedisAdminClient.send(port(i), command);
+            RedisAdminClient.send(
                     port(0), "CLUSTER", "MEET", "127.0.0.1", Integer.toString(port(i)));
         }
-        if (!Await.until(LIMIT, () -> nodes.stream().allMatch(RedisCluster::knowsAllSlots))) {
+        if (!Await.until(START_TIMEOUT, () -> nodes.stream().allMatch(RedisCluster::knowsAllSlots))) {
             throw new LaunchException(
                     "The nodes of the Redis Cluster did not connect to each other.");
         }
@@ -80,7 +80,7 @@ public final class RedisCluster implements AutoCloseable {
     public int ownerOf(String key) {
         int slot = Integer.parseInt(slotOf(key));
         List<String> lines =
-                RedisAdminClient.ask(port(0), "CLUSTER", "NODES").getFirst().lines().toList();
+                RedisAdminClient.send(port(0), "CLUSTER", "NODES").getFirst().lines().toList();
         return IntStream.range(0, MASTERS)
                 .filter(node -> lines.stream().anyMatch(line -> owns(line, port(node), slot)))
                 .findFirst()
@@ -90,21 +90,21 @@ public final class RedisCluster implements AutoCloseable {
     /** Moves the slot of {@code key} and its data, as rebalancing does. */
     public void move(String key, int from, int to) {
         String slot = slotOf(key);
-        RedisAdminClient.ask(port(to), "CLUSTER", "SETSLOT", slot, "IMPORTING", id(from));
-        RedisAdminClient.ask(port(from), "CLUSTER", "SETSLOT", slot, "MIGRATING", id(to));
-        for (String held :
-                RedisAdminClient.ask(port(from), "CLUSTER", "GETKEYSINSLOT", slot, "1000")) {
-            RedisAdminClient.ask(
+        RedisAdminClient.send(port(to), "CLUSTER", "SETSLOT", slot, "IMPORTING", id(from));
+        RedisAdminClient.send(port(from), "CLUSTER", "SETSLOT", slot, "MIGRATING", id(to));
+        for (String storedKey :
+                RedisAdminClient.send(port(from), "CLUSTER", "GETKEYSINSLOT", slot, "1000")) {
+            RedisAdminClient.send(
                     port(from),
                     "MIGRATE",
                     "127.0.0.1",
                     Integer.toString(port(to)),
-                    held,
+                    storedKey,
                     "0",
                     "5000");
         }
         for (int i = 0; i < MASTERS; i++) {
-            RedisAdminClient.ask(port(i), "CLUSTER", "SETSLOT", slot, "NODE", id(to));
+            RedisAdminClient.send(port(i), "CLUSTER", "SETSLOT", slot, "NODE", id(to));
         }
     }
 
@@ -127,11 +127,11 @@ public final class RedisCluster implements AutoCloseable {
     }
 
     private String slotOf(String key) {
-        return RedisAdminClient.ask(port(0), "CLUSTER", "KEYSLOT", key).getFirst();
+        return RedisAdminClient.send(port(0), "CLUSTER", "KEYSLOT", key).getFirst();
     }
 
     private String id(int node) {
-        return RedisAdminClient.ask(port(node), "CLUSTER", "MYID").getFirst();
+        return RedisAdminClient.send(port(node), "CLUSTER", "MYID").getFirst();
     }
 
     private int port(int node) {
@@ -139,7 +139,7 @@ public final class RedisCluster implements AutoCloseable {
     }
 
     private static boolean knowsAllSlots(ProcessServer node) {
-        String info = RedisAdminClient.ask(node.port(), "CLUSTER", "INFO").getFirst();
+        String info = RedisAdminClient.send(node.port(), "CLUSTER", "INFO").getFirst();
         return info.contains("cluster_slots_ok:" + SLOTS)
                 && info.contains("cluster_known_nodes:" + MASTERS)
                 && info.contains("cluster_state:ok");
@@ -150,7 +150,7 @@ public final class RedisCluster implements AutoCloseable {
         List<Integer> ports = new ArrayList<>();
         while (ports.size() < MASTERS) {
             for (int port : Ports.free(MASTERS)) {
-                if (ports.size() < MASTERS && !Ports.taken(port + BUS)) {
+                if (ports.size() < MASTERS && !Ports.taken(port + BUS_PORT_OFFSET)) {
                     ports.add(port);
                 }
             }

@@ -24,7 +24,7 @@ public final class RedisSentinels implements AutoCloseable {
     /** The sentinels' name for the primary. */
     public static final String MASTER_NAME = "dao";
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final int SENTINELS = 3;
 
     private final ProcessServer primary;
@@ -62,8 +62,8 @@ public final class RedisSentinels implements AutoCloseable {
      */
     public void start() {
         all().forEach(ProcessServer::start);
-        all().forEach(server -> server.awaitReady(LIMIT));
-        if (!Await.until(LIMIT, () -> sentinels.stream().allMatch(RedisSentinels::knowsAll))) {
+        all().forEach(server -> server.awaitReady(START_TIMEOUT));
+        if (!Await.until(START_TIMEOUT, () -> sentinels.stream().allMatch(RedisSentinels::knowsReplicaAndPeers))) {
             throw new LaunchException("The sentinels did not connect to each other.");
         }
     }
@@ -86,7 +86,7 @@ public final class RedisSentinels implements AutoCloseable {
     /** The port of the server that the sentinels consider the primary. */
     public int masterPort() {
         List<String> address =
-                RedisAdminClient.ask(
+                RedisAdminClient.send(
                         sentinels.getFirst().port(),
                         "SENTINEL",
                         "get-master-addr-by-name",
@@ -129,9 +129,9 @@ public final class RedisSentinels implements AutoCloseable {
                 name, state, port, List.of(program.toString(), file.toString(), "--sentinel"));
     }
 
-    private static boolean knowsAll(ProcessServer sentinel) {
+    private static boolean knowsReplicaAndPeers(ProcessServer sentinel) {
         List<String> fields =
-                RedisAdminClient.ask(sentinel.port(), "SENTINEL", "MASTER", MASTER_NAME);
+                RedisAdminClient.send(sentinel.port(), "SENTINEL", "MASTER", MASTER_NAME);
         return field(fields, "num-slaves").equals("1")
                 && field(fields, "num-other-sentinels").equals("2");
     }

@@ -35,7 +35,7 @@ public final class SchemaProvisioner {
     }
 
     /** Waits until the accounts exist on the replica. */
-    public void awaitAt(Database replica) {
+    public void awaitReplication(Database replica) {
         if (!Await.until(
                 REPLICATION_LIMIT,
                 () -> Arrays.stream(Schema.values()).allMatch(s -> exists(s, replica)))) {
@@ -60,7 +60,7 @@ public final class SchemaProvisioner {
     }
 
     private boolean exists(Schema schema, Database replica) {
-        return replica.accepts(SchemaRole.READ.in(schema, secrets), schema.schemaName());
+        return replica.accepts(SchemaRole.READ.accountIn(schema, secrets), schema.schemaName());
     }
 
     private void create(Schema schema, Statement sql) throws SQLException {
@@ -68,7 +68,7 @@ public final class SchemaProvisioner {
                 "CREATE DATABASE IF NOT EXISTS %s CHARACTER SET utf8mb4"
                         .formatted(schema.schemaName()));
         for (SchemaRole role : SchemaRole.values()) {
-            Account account = role.in(schema, secrets);
+            Account account = role.accountIn(schema, secrets);
             // DDL takes no parameters; a password in base64 contains no quotes.
             sql.execute(
                     "CREATE USER IF NOT EXISTS '%s'@'%%' IDENTIFIED BY '%s'"

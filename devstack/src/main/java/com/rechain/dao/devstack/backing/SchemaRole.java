@@ -23,7 +23,7 @@ public enum SchemaRole {
     }
 
     /** The account with this role in {@code schema}. */
-    public Account in(Schema schema, Secrets secrets) {
+    public Account accountIn(Schema schema, Secrets secrets) {
         String name = schema.schemaName() + "_" + name().toLowerCase(Locale.ROOT);
         return new Account(name, secrets.value("db." + name));
     }

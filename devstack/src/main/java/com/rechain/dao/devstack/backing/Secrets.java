@@ -42,7 +42,7 @@ public final class Secrets {
             if (known != null) {
                 return known;
             }
-            String created = make();
+            String created = generateSecret();
             Files.writeString(file, name + "=" + created + "\n", StandardOpenOption.APPEND);
             return created;
         } catch (IOException e) {
@@ -69,7 +69,7 @@ public final class Secrets {
         return all;
     }
 
-    private String make() {
+    private String generateSecret() {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);

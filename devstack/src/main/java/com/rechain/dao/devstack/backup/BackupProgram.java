@@ -55,7 +55,7 @@ public final class BackupProgram {
     private Map<String, String> environment() {
         Map<String, String> variables = new HashMap<>();
         for (Schema schema : Schema.values()) {
-            Account owner = SchemaRole.OWNER.in(schema, backing.secrets());
+            Account owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
             String prefix = "DAO_BACKUP_" + schema.name();
             variables.put(prefix + "_URL", backing.primary().jdbcUrl(schema));
             variables.put(prefix + "_USERNAME", owner.name());

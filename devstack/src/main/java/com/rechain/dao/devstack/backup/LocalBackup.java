@@ -10,18 +10,18 @@ import java.lang.ProcessBuilder.Redirect;
 final class LocalBackup implements AutoCloseable {
     private final Workspace workspace;
     private final BackingServices backing;
-    private final boolean started;
+    private final boolean startedServers;
 
     LocalBackup(Workspace workspace, boolean wantsContainers, Progress progress) {
         this.workspace = workspace;
         this.backing = BackingMode.of(workspace, wantsContainers).servers(workspace);
-        this.started = !runs(workspace);
-        if (started) {
+        this.startedServers = !isPlatformRunning(workspace);
+        if (startedServers) {
             backing.start(progress);
         }
     }
 
-    static boolean runs(Workspace workspace) {
+    static boolean isPlatformRunning(Workspace workspace) {
         return workspace.launcher().process().isPresent() || !workspace.children().isEmpty();
     }
 
@@ -37,7 +37,7 @@ final class LocalBackup implements AutoCloseable {
 
     @Override
     public void close() {
-        if (started) {
+        if (startedServers) {
             backing.close();
         }
     }

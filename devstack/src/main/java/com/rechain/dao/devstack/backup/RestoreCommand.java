@@ -42,14 +42,14 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws SQLException, IOException {
         Workspace workspace = Workspace.here();
-        if (LocalBackup.runs(workspace)) {
+        if (LocalBackup.isPlatformRunning(workspace)) {
             throw new LaunchException("REChain DAO is running; stop it with ./dao down first.");
         }
         Console console = new Console(spec.commandLine().getOut());
         try (LocalBackup local = new LocalBackup(workspace, containers, console)) {
             int result = replace ? local.run("restore", file, REPLACE) : local.run("restore", file);
             if (result == 0) {
-                noteDemo(workspace, local.backing().primary());
+                updateDemoMarker(workspace, local.backing().primary());
                 console.print(
                         Files.exists(workspace.demoMarker())
                                 ? "./dao up starts the platform."
@@ -60,7 +60,7 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /** Sets the demo marker if the backup has demo data, so they are not seeded twice. */
-    private static void noteDemo(Workspace workspace, Database database)
+    private static void updateDemoMarker(Workspace workspace, Database database)
             throws SQLException, IOException {
         Files.deleteIfExists(workspace.demoMarker());
         Files.deleteIfExists(workspace.tokenDemoMarker());

@@ -53,18 +53,18 @@ public final class Binaries {
      * A sentence that says why the embedded servers cannot run on this machine; empty if they can.
      */
     public Optional<String> obstacle() {
-        return otherSystem("amd64")
+        return checkPlatform("amd64")
                 .or(() -> SharedLibraries.obstacle(unpackedMariaDb().resolve("bin/mariadbd")));
     }
 
     /** Unpacks MariaDB if needed; returns the folder with {@code bin} and {@code share}. */
     public Path mariaDb() {
-        refuse(obstacle());
+        throwIfPresent(obstacle());
         return unpackedMariaDb();
     }
 
     private Path unpackedMariaDb() {
-        return unpacked(
+        return unpackOnce(
                 "mariadb-" + MARIADB_VERSION,
                 target -> {
                     URL marker = resource(MARIADB_IN_JAR + "/bin/mariadbd");
@@ -72,27 +72,27 @@ public final class Binaries {
                             Stream.concat(MARIADB_PARTS.stream(), MARIADB_SQL.stream()).toList()) {
                         copyFromJar(marker, MARIADB_IN_JAR + "/" + part, target.resolve(part));
                     }
-                    executable(target.resolve("bin/mariadbd"));
+                    makeExecutable(target.resolve("bin/mariadbd"));
                 });
     }
 
     /** Unpacks the Redis server if needed and returns the path of its executable. */
     public Path redis() {
-        refuse(otherSystem("amd64", "aarch64"));
+        throwIfPresent(checkPlatform("amd64", "aarch64"));
         String name = REDIS_IN_JAR.getOrDefault(System.getProperty("os.arch"), "");
-        return unpacked(
+        return unpackOnce(
                         "redis-6.2",
                         target -> {
                             Path program = target.resolve("redis-server");
                             try (InputStream in = resource(name).openStream()) {
                                 Files.copy(in, program);
                             }
-                            executable(program);
+                            makeExecutable(program);
                         })
                 .resolve("redis-server");
     }
 
-    Path unpacked(String name, Unpacking unpacking) {
+    Path unpackOnce(String name, Unpacking unpacking) {
         Path target = folder.resolve(name);
         if (Files.isDirectory(target)) {
             return target;
@@ -145,14 +145,14 @@ public final class Binaries {
         return url;
     }
 
-    static void executable(Path program) {
+    static void makeExecutable(Path program) {
         if (!program.toFile().setExecutable(true)) {
             throw new UncheckedIOException(
                     new IOException(program + " could not be made executable"));
         }
     }
 
-    private static Optional<String> otherSystem(String... architectures) {
+    private static Optional<String> checkPlatform(String... architectures) {
         String os = System.getProperty("os.name", "");
         String architecture = System.getProperty("os.arch", "");
         if (os.equals("Linux") && List.of(architectures).contains(architecture)) {
@@ -163,7 +163,7 @@ public final class Binaries {
                         .formatted(String.join(" or ", architectures), os, architecture));
     }
 
-    private static void refuse(Optional<String> obstacle) {
+    private static void throwIfPresent(Optional<String> obstacle) {
         if (obstacle.isPresent()) {
             throw new LaunchException(obstacle.get());
         }

@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  */
 public final class JarFiles {
     /** The advice to show when libraries downloaded by Maven are missing or damaged. */
-    public static final String FETCHED =
+    public static final String REDOWNLOAD_ADVICE =
             "Delete them and the folder devstack/target, and ./dao up downloads them again.";
 
-    private static final int SHOWN = 3;
+    private static final int MAX_NAMES_SHOWN = 3;
 
     /** Size of the ZIP end record, which a truncated jar lacks. */
     private static final int END_SIZE = 22;
@@ -39,17 +39,17 @@ public final class JarFiles {
      * @param remedy a sentence that tells the user how to fix it
      */
     public static void require(String program, List<Path> files, String remedy) {
-        List<Path> unusable = files.stream().filter(file -> !isWhole(file)).toList();
+        List<Path> unusable = files.stream().filter(file -> !isIntact(file)).toList();
         if (unusable.isEmpty()) {
             return;
         }
         String names =
                 unusable.stream()
-                        .limit(SHOWN)
+                        .limit(MAX_NAMES_SHOWN)
                         .map(Path::toString)
                         .collect(Collectors.joining(", "));
         String others =
-                unusable.size() > SHOWN ? " and %d more".formatted(unusable.size() - SHOWN) : "";
+                unusable.size() > MAX_NAMES_SHOWN ? " and %d more".formatted(unusable.size() - MAX_NAMES_SHOWN) : "";
         throw new LaunchException(
                 "%s cannot start, because files are missing or damaged: %s%s. %s"
                         .formatted(program, names, others, remedy));
@@ -80,7 +80,7 @@ public final class JarFiles {
         return files;
     }
 
-    private static boolean isWhole(Path path) {
+    private static boolean isIntact(Path path) {
         if (Files.isDirectory(path)) {
             return true;
         }

@@ -12,7 +12,7 @@ final class SharedLibraries {
     private SharedLibraries() {}
 
     static Optional<String> obstacle(Path program) {
-        String missing = String.join(" and ", missing(listing(program)));
+        String missing = String.join(" and ", missing(lddOutput(program)));
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -28,7 +28,7 @@ final class SharedLibraries {
                 .toList();
     }
 
-    private static String listing(Path program) {
+    private static String lddOutput(Path program) {
         try {
             Process ldd =
                     new ProcessBuilder("ldd", program.toString()).redirectErrorStream(true).start();

@@ -36,7 +36,7 @@ final class CacheAdminClient {
         return listing().path("caches");
     }
 
-    boolean holds(String cache) {
+    boolean hasCache(String cache) {
         for (JsonNode held : caches()) {
             if (held.path("name").asText().equals(cache)) {
                 return true;
@@ -46,13 +46,13 @@ final class CacheAdminClient {
     }
 
     Reply purge(String cache, @Nullable String tag, @Nullable String key) {
-        String what = "";
+        String query = "";
         if (tag != null) {
-            what = "?tag=" + encoded(tag);
+            query = "?tag=" + encoded(tag);
         } else if (key != null) {
-            what = "?key=" + encoded(key);
+            query = "?key=" + encoded(key);
         }
-        return client.post(PATH + "/" + encoded(cache) + "/purge" + what, "");
+        return client.post(PATH + "/" + encoded(cache) + "/purge" + query, "");
     }
 
     Reply warm(String cache) {

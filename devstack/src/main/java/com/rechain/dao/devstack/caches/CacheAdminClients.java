@@ -64,7 +64,7 @@ final class CacheAdminClients implements Iterable<CacheAdminClient> {
         List<CacheAdminClient> holding =
                 clients.stream()
                         .filter(client -> service == null || client.service().equals(service))
-                        .filter(client -> client.holds(cache))
+                        .filter(client -> client.hasCache(cache))
                         .toList();
         if (holding.isEmpty()) {
             throw new LaunchException(

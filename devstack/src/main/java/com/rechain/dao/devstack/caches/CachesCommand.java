@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         description = "Shows, purges or warms the caches of the services.",
         subcommands = {CachesCommand.Purge.class, CachesCommand.Warm.class})
 public final class CachesCommand implements Callable<Integer> {
-    private static final String LINE = "%-18s %-20s %8s %9s %7s %8s %9s %9s %9s  %s";
+    private static final String ROW_FORMAT = "%-18s %-20s %8s %9s %7s %8s %9s %9s %9s  %s";
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call
@@ -48,7 +48,7 @@ public final class CachesCommand implements Callable<Integer> {
     public Integer call() {
         Console console = new Console(spec.commandLine().getOut());
         console.print(
-                LINE.formatted(
+                ROW_FORMAT.formatted(
                         "INSTANCE",
                         "CACHE",
                         "ENTRIES",
@@ -78,7 +78,7 @@ public final class CachesCommand implements Callable<Integer> {
         JsonNode reads = cache.path("reads");
         return String.format(
                 Locale.ROOT,
-                LINE,
+                ROW_FORMAT,
                 instance,
                 cache.path("name").asText(),
                 size.path("entries").asLong(),
@@ -116,7 +116,7 @@ public final class CachesCommand implements Callable<Integer> {
             if (tag != null && key != null) {
                 throw new LaunchException("Pass a tag or a key, not both.");
             }
-            return toOneOfEach(client -> client.purge(cacheName(), tag, key), "purged");
+            return sendToOneInstancePerService(client -> client.purge(cacheName(), tag, key), "purged");
         }
     }
 
@@ -127,7 +127,7 @@ public final class CachesCommand implements Callable<Integer> {
     static final class Warm extends Operation {
         @Override
         public Integer call() {
-            return toAll(client -> client.warm(cacheName()), "is warming up");
+            return sendToAllInstances(client -> client.warm(cacheName()), "is warming up");
         }
     }
 
@@ -153,21 +153,21 @@ public final class CachesCommand implements Callable<Integer> {
         }
 
         /** For purges, which the instances of a service forward to each other. */
-        int toOneOfEach(Step step, String done) {
-            return to(holders().oneOfEachService(), step, done);
+        int sendToOneInstancePerService(Step step, String done) {
+            return sendTo(instancesWithCache().oneOfEachService(), step, done);
         }
 
-        int toAll(Step step, String done) {
-            return to(holders(), step, done);
+        int sendToAllInstances(Step step, String done) {
+            return sendTo(instancesWithCache(), step, done);
         }
 
-        private CacheAdminClients holders() {
+        private CacheAdminClients instancesWithCache() {
             int slash = name.indexOf('/');
             return caches.clients()
                     .holding(cacheName(), slash < 0 ? null : name.substring(0, slash));
         }
 
-        private int to(CacheAdminClients clients, Step step, String done) {
+        private int sendTo(CacheAdminClients clients, Step step, String done) {
             Console console = new Console(caches.spec.commandLine().getOut());
             for (CacheAdminClient client : clients) {
                 Reply reply = step.at(client);

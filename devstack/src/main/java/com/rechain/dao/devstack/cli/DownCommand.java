@@ -31,10 +31,10 @@ final class DownCommand implements Callable<Integer> {
     public Integer call() {
         Console console = new Console(spec.commandLine().getOut());
         Workspace workspace = Workspace.here();
-        boolean launched = workspace.launcher().process().map(this::stopLauncher).orElse(false);
-        Map<String, ProcessHandle> left = workspace.children();
-        end(left.values());
-        left.keySet().forEach(name -> workspace.pidFile(name).delete());
+        boolean launcherStopped = workspace.launcher().process().map(this::stopLauncher).orElse(false);
+        Map<String, ProcessHandle> leftovers = workspace.children();
+        terminate(leftovers.values());
+        leftovers.keySet().forEach(name -> workspace.pidFile(name).delete());
         workspace.launcher().delete();
         boolean removed =
                 workspace
@@ -42,7 +42,7 @@ final class DownCommand implements Callable<Integer> {
                         .filter(_ -> Docker.answers())
                         .map(Containers::remove)
                         .orElse(false);
-        console.print(launched || removed || !left.isEmpty() ? "Stopped." : "Nothing is running.");
+        console.print(launcherStopped || removed || !leftovers.isEmpty() ? "Stopped." : "Nothing is running.");
         return 0;
     }
 
@@ -54,7 +54,7 @@ final class DownCommand implements Callable<Integer> {
         return true;
     }
 
-    private static void end(Collection<ProcessHandle> processes) {
+    private static void terminate(Collection<ProcessHandle> processes) {
         processes.forEach(ProcessHandle::destroy);
         if (!Await.until(TERM_LIMIT, () -> processes.stream().noneMatch(ProcessHandle::isAlive))) {
             processes.forEach(ProcessHandle::destroyForcibly);

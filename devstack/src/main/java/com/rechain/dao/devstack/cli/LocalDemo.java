@@ -96,7 +96,7 @@ final class LocalDemo {
         return () ->
                 begin(
                         "demo data",
-                        () -> featured(beginWithMail(data), data, data.slugs()),
+                        () -> featureSpaces(beginWithMail(data), data, data.slugs()),
                         workspace.demoMarker(),
                         console);
     }
@@ -105,7 +105,7 @@ final class LocalDemo {
      * Features the existing spaces now. The returned task runs {@code rest} and then features the
      * spaces that it created.
      */
-    private Runnable featured(Runnable rest, DemoData data, List<String> slugs) {
+    private Runnable featureSpaces(Runnable rest, DemoData data, List<String> slugs) {
         if (operator().isEmpty()) {
             return rest;
         }
@@ -132,17 +132,17 @@ final class LocalDemo {
         TokenDemo token = new TokenDemo(URI.create(url), DemoHolders.TOKEN);
         return begin(
                 "token community",
-                () -> featured(token.begin(), data, List.of(TokenDemo.slug())),
+                () -> featureSpaces(token.begin(), data, List.of(TokenDemo.slug())),
                 workspace.tokenDemoMarker(),
                 console);
     }
 
     private static Runnable begin(
             String name, Supplier<Runnable> beginning, Path marker, Console console) {
-        long begin = System.nanoTime();
+        long startedAt = System.nanoTime();
         try {
             Runnable rest = beginning.get();
-            console.ready(name, Duration.ofNanos(System.nanoTime() - begin));
+            console.ready(name, Duration.ofNanos(System.nanoTime() - startedAt));
             return () -> complete(rest, marker);
         } catch (IllegalStateException | UncheckedIOException e) {
             throw failure(e);

@@ -24,15 +24,15 @@ final class LogFollower implements Runnable {
     @Override
     public void run() {
         try {
-            List<BufferedReader> ends = new ArrayList<>();
+            List<BufferedReader> readers = new ArrayList<>();
             for (Path file : files) {
                 BufferedReader reader = Files.newBufferedReader(file);
                 reader.skip(Files.size(file));
-                ends.add(reader);
+                readers.add(reader);
             }
             while (!Thread.interrupted()) {
-                for (BufferedReader end : ends) {
-                    print(end);
+                for (BufferedReader logReader : readers) {
+                    print(logReader);
                 }
                 Thread.sleep(PAUSE_MILLIS);
             }
@@ -43,8 +43,8 @@ final class LogFollower implements Runnable {
         }
     }
 
-    private void print(BufferedReader end) throws IOException {
-        for (String line = end.readLine(); line != null; line = end.readLine()) {
+    private void print(BufferedReader logReader) throws IOException {
+        for (String line = logReader.readLine(); line != null; line = logReader.readLine()) {
             console.print(line);
         }
     }

@@ -30,7 +30,7 @@ final class StatusCommand implements Callable<Integer> {
     /** An unresponsive process younger than this is shown as starting. */
     private static final Duration USUAL_START = Duration.ofMinutes(2);
 
-    private static final String LINE = "%-20s %8s %7s %9s  %s";
+    private static final String ROW_FORMAT = "%-20s %8s %7s %9s  %s";
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the call
@@ -45,7 +45,7 @@ final class StatusCommand implements Callable<Integer> {
             console.print("Nothing is running.");
             return 1;
         }
-        console.print(LINE.formatted("PROCESS", "PID", "PORT", "MEMORY", "STATE"));
+        console.print(ROW_FORMAT.formatted("PROCESS", "PID", "PORT", "MEMORY", "STATE"));
         boolean allFine = true;
         long total = 0;
         for (Map.Entry<String, ProcessHandle> child : children.entrySet()) {
@@ -57,7 +57,7 @@ final class StatusCommand implements Callable<Integer> {
                     Containers.existFor(workspace.state()) && Containers.isServer(child.getKey());
             long memory = inDocker ? 0 : ResidentMemory.residentMebibytes(child.getValue());
             console.print(
-                    LINE.formatted(
+                    ROW_FORMAT.formatted(
                             child.getKey(),
                             child.getValue().pid(),
                             port,
@@ -66,7 +66,7 @@ final class StatusCommand implements Callable<Integer> {
             allFine &= isFine(child.getKey(), answers, isNew);
             total += memory;
         }
-        console.print(LINE.formatted("total", "", "", total + " MiB", ""));
+        console.print(ROW_FORMAT.formatted("total", "", "", total + " MiB", ""));
         if (children.containsKey(MailCatcher.NAME)) {
             console.print("Mail is shown at " + MailPorts.FIXED.pageUrl());
         }

@@ -63,7 +63,7 @@ final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        instances.forEach(this::requireSensible);
+        instances.forEach(this::requireValidCount);
         Console console = new Console(spec.commandLine().getOut());
         Workspace workspace = Workspace.here();
         requireNothingRuns(workspace);
@@ -72,7 +72,7 @@ final class UpCommand implements Callable<Integer> {
         // After a crash, containers may still hold the ports.
         workspace.containers().ifPresent(Containers::remove);
         LocalDemo demo = new LocalDemo(workspace, !noDemo, operators());
-        trains = !noTraining && !shortRun && BackgroundTraining.isOfUse(workspace);
+        trains = !noTraining && !shortRun && BackgroundTraining.shouldRun(workspace);
         // Before training there are no AOT caches, and C2 would double the start time.
         LocalStack stack =
                 new LocalStack(
@@ -102,7 +102,7 @@ final class UpCommand implements Callable<Integer> {
 
     private void run(
             LocalStack stack, BackgroundTraining training, LocalDemo demo, Console console) {
-        Runnable rest =
+        Runnable remainingDemo =
                 stack.processes()
                         .during(() -> {
                             console.timed("total", () -> stack.start(console));
@@ -116,7 +116,7 @@ final class UpCommand implements Callable<Integer> {
         }
         Thread.ofVirtual()
                 .name("after-start")
-                .start(() -> complete(rest, stack, training, console));
+                .start(() -> complete(remainingDemo, stack, training, console));
         throw stack.processes().awaitExit().failure("ended unexpectedly");
     }
 
@@ -125,9 +125,9 @@ final class UpCommand implements Callable<Integer> {
      * the first mails would wait for it.
      */
     private void complete(
-            Runnable rest, LocalStack stack, BackgroundTraining training, Console console) {
+            Runnable remainingDemo, LocalStack stack, BackgroundTraining training, Console console) {
         try {
-            rest.run();
+            remainingDemo.run();
             stack.awaitAll();
             if (trains) {
                 training.run(console);
@@ -146,7 +146,7 @@ final class UpCommand implements Callable<Integer> {
         return Optional.ofNullable(System.getenv(LocalStack.OPERATORS)).orElse("");
     }
 
-    private void requireSensible(ServiceName service, Integer count) {
+    private void requireValidCount(ServiceName service, Integer count) {
         if (count < 1 || count > MAX_INSTANCES) {
             throw new ParameterException(
                     spec.commandLine(),

@@ -61,10 +61,10 @@ final class WelcomeMessage {
 
     private void show(DemoScript script, boolean withOperator) {
         SignIn who = script.signIn();
-        account("Sign in", who.member(), "a member of several communities");
-        account("", who.admin(), "runs " + script.spaces().getFirst().name());
+        printAccount("Sign in", who.member(), "a member of several communities");
+        printAccount("", who.admin(), "runs " + script.spaces().getFirst().name());
         if (withOperator) {
-            account("", who.operator(), "operates the platform");
+            printAccount("", who.operator(), "operates the platform");
         }
         console.print(
                 "  Password  %s   (the same for all %d people of the demo)"
@@ -87,7 +87,7 @@ final class WelcomeMessage {
                         .formatted(DemoHolders.TOKEN));
     }
 
-    private void account(String heading, String handle, String role) {
+    private void printAccount(String heading, String handle, String role) {
         console.print("  %-9s %-19s %s".formatted(heading, DemoScript.email(handle), role));
     }
 }

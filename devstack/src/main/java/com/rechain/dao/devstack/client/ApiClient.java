@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** An HTTP client for the API, with fixed headers. Immutable and thread-safe. */
 public final class ApiClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Set<Integer> REFUSED_FOR_NOW = Set.of(429, 502, 503, 504);
-    private static final int OUTDATED = 412;
-    private static final String KEY = "Idempotency-Key";
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+    private static final Set<Integer> RETRYABLE_STATUSES = Set.of(429, 502, 503, 504);
+    private static final int PRECONDITION_FAILED = 412;
+    private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final HttpClient http;
@@ -106,11 +106,11 @@ public final class ApiClient {
      */
     public Reply update(String method, String path, Function<JsonNode, Object> change) {
         for (int n = 1; ; n++) {
-            Reply present = get(path).orFail();
+            Reply current = get(path).orFail();
             Reply reply =
-                    with("If-Match", present.header("ETag"))
-                            .send(method, path, change.apply(present.json()));
-            if (reply.status() != OUTDATED || n >= attempts) {
+                    with("If-Match", current.header("ETag"))
+                            .send(method, path, change.apply(current.json()));
+            if (reply.status() != PRECONDITION_FAILED || n >= attempts) {
                 return reply;
             }
         }
@@ -132,19 +132,19 @@ public final class ApiClient {
             request.header("Content-Type", "application/json");
         }
         headers.forEach(request::header);
-        if (attempts > 1 && body != null && !headers.containsKey(KEY)) {
-            request.header(KEY, UUID.randomUUID().toString());
+        if (attempts > 1 && body != null && !headers.containsKey(IDEMPOTENCY_KEY)) {
+            request.header(IDEMPOTENCY_KEY, UUID.randomUUID().toString());
         }
         for (int n = 1; n < attempts; n++) {
             try {
                 Reply reply = sendOnce(method, path, request);
-                if (!REFUSED_FOR_NOW.contains(reply.status())) {
+                if (!RETRYABLE_STATUSES.contains(reply.status())) {
                     return reply;
                 }
             } catch (UncheckedIOException e) {
                 // The next attempt shows whether the server is back.
             }
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
         return sendOnce(method, path, request);
     }

@@ -113,7 +113,7 @@ public final class ContainerBacking implements BackingServices {
         }
         SchemaProvisioner schemas = new SchemaProvisioner(secrets);
         schemas.provision(primary());
-        schemas.awaitAt(replica());
+        schemas.awaitReplication(replica());
     }
 
     private static void startAndAwait(BackingServer server) {

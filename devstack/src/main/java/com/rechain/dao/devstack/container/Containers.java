@@ -49,22 +49,22 @@ public final class Containers {
 
     /** Kills and removes the containers, and keeps their data. Returns whether there were any. */
     public boolean remove() {
-        boolean found = exist();
+        boolean found = anyContainerExists();
         if (found) {
-            Docker.succeeds(removeContainers());
+            Docker.succeeds(removeContainersArgs());
             // The OrphanGuard of a launcher that just crashed may be removing them too.
-            if (!Await.until(REMOVAL_LIMIT, () -> !exist())) {
+            if (!Await.until(REMOVAL_LIMIT, () -> !anyContainerExists())) {
                 throw new LaunchException(
                         "Docker does not remove the containers " + prefix + "-*.");
             }
         }
-        Docker.succeeds(removeNetwork());
+        Docker.succeeds(removeNetworkArgs());
         return found;
     }
 
     public void deleteData() {
         remove();
-        Docker.run(removeVolumes());
+        Docker.run(removeVolumesArgs());
     }
 
     /** Creates the network and registers the cleanup. Deletes a failed first start's data. */
@@ -80,9 +80,9 @@ public final class Containers {
                                     + " with ./dao reset.")
                             .formatted(prefix));
         }
-        List<String[]> cleanUp = new ArrayList<>(List.of(removeContainers(), removeNetwork()));
+        List<String[]> cleanUp = new ArrayList<>(List.of(removeContainersArgs(), removeNetworkArgs()));
         if (lifetime != Lifetime.PERSISTENT) {
-            cleanUp.add(removeVolumes());
+            cleanUp.add(removeVolumesArgs());
         }
         List<String> commands = cleanUp.stream().map(c -> "docker " + String.join(" ", c)).toList();
         if (lifetime == Lifetime.SHARED) {
@@ -134,20 +134,20 @@ public final class Containers {
         return folder(state).resolve("initialized");
     }
 
-    private boolean exist() {
+    private boolean anyContainerExists() {
         return Docker.run("ps", "--all", "--format={{.Names}}").contains(prefix);
     }
 
     /** {@code --volumes} removes only anonymous volumes, which some images declare. */
-    private String[] removeContainers() {
+    private String[] removeContainersArgs() {
         return withNames(SERVERS, "rm", "--force", "--volumes");
     }
 
-    private String[] removeNetwork() {
+    private String[] removeNetworkArgs() {
         return new String[] {"network", "rm", prefix};
     }
 
-    private String[] removeVolumes() {
+    private String[] removeVolumesArgs() {
         return withNames(WITH_VOLUME, "volume", "rm", "--force");
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A space of the demo on the platform, with its members, settings and delegations. */
 final class DemoCommunity {
-    private static final int WHOLE = 10_000;
+    private static final int ALL_BASIS_POINTS = 10_000;
 
     private final SpaceScript script;
     private final DemoPeople people;
@@ -36,8 +36,8 @@ final class DemoCommunity {
     }
 
     /** Creates the space with everything but its proposals. */
-    static DemoCommunity found(SpaceScript script, DemoPeople people) {
-        people.welcome(
+    static DemoCommunity create(SpaceScript script, DemoPeople people) {
+        people.registerAndSignIn(
                 Stream.concat(
                                 script.roster().stream().map(Member::handle),
                                 Stream.of(script.invitations(), script.joinRequests())
@@ -49,10 +49,10 @@ final class DemoCommunity {
         String id = founder.get("/api/v1/spaces/" + script.slug()).orFail().text("id");
         DemoCommunity community = new DemoCommunity(script, people, id);
         Parallel.map(script.roster(), community::add);
-        community.set(script.settings());
+        community.updateSettings(script.settings());
         script.delegations().forEach(community::delegate);
         script.invitations().forEach(community::invite);
-        script.joinRequests().forEach(community::ask);
+        script.joinRequests().forEach(community::requestToJoin);
         return community;
     }
 
@@ -71,9 +71,9 @@ final class DemoCommunity {
     }
 
     /** Uploads the proposal's pictures and returns its text with their URLs. */
-    List<String> body(ProposalScript proposal) {
+    List<String> uploadPicturesAndGetBody(ProposalScript proposal) {
         return proposal.hasPictures()
-                ? pictures.uploaded(proposal.body(), member(proposal.author()).api())
+                ? pictures.uploadAndLink(proposal.body(), member(proposal.author()).api())
                 : proposal.body();
     }
 
@@ -96,7 +96,7 @@ final class DemoCommunity {
     }
 
     /** The script's proposals that do not exist on the platform yet. */
-    List<ProposalScript> missing() {
+    List<ProposalScript> missingProposals() {
         JsonNode page = founder().get("/api/v1/proposals?limit=100&spaceId=" + id).orFail().json();
         Set<String> present = new HashSet<>();
         page.path("items").forEach(item -> present.add(item.path("title").asText()));
@@ -106,7 +106,7 @@ final class DemoCommunity {
     }
 
     private Optional<String> upload(@Nullable String picture) {
-        return picture == null ? Optional.empty() : pictures.key(picture, founder());
+        return picture == null ? Optional.empty() : pictures.uploadDrawing(picture, founder());
     }
 
     private ApiClient founder() {
@@ -125,11 +125,11 @@ final class DemoCommunity {
                 .orFail();
     }
 
-    private void set(Map<String, Object> changes) {
+    private void updateSettings(Map<String, Object> changes) {
         if (changes.isEmpty()) {
             return;
         }
-        founder().update("PUT", path() + "/settings", now -> changed(now, changes)).orFail();
+        founder().update("PUT", path() + "/settings", current -> changed(current, changes)).orFail();
     }
 
     private static ObjectNode changed(JsonNode version, Map<String, Object> changes) {
@@ -144,7 +144,7 @@ final class DemoCommunity {
                         ? Map.of("kind", "SPACE")
                         : Map.of("kind", "TOPIC", "topic", given.topic());
         Map<String, Object> share =
-                Map.of("delegateId", member(given.to()).id(), "basisPoints", WHOLE);
+                Map.of("delegateId", member(given.to()).id(), "basisPoints", ALL_BASIS_POINTS);
         member(given.from())
                 .api()
                 .put(path() + "/delegations", Map.of("scope", scope, "delegates", List.of(share)))
@@ -159,7 +159,7 @@ final class DemoCommunity {
                                 Map.of("handle", letter.handle(), "message", letter.message())));
     }
 
-    private void ask(Letter letter) {
+    private void requestToJoin(Letter letter) {
         DemoPeople.allowConflict(
                 member(letter.handle())
                         .api()

@@ -28,7 +28,7 @@ public final class DemoData {
 
     /** Registers the demo accounts that {@code ./dao up} offers for signing in. */
     public void registerFirstPeople() {
-        people.welcome(script.signIn().handles());
+        people.registerAndSignIn(script.signIn().handles());
     }
 
     /**
@@ -76,25 +76,25 @@ public final class DemoData {
      */
     public Runnable begin() {
         Instant begun = clock.instant();
-        DemoCommunity first = DemoCommunity.found(script.spaces().getFirst(), people);
+        DemoCommunity first = DemoCommunity.create(script.spaces().getFirst(), people);
         openVotes(first, proposal -> !proposal.hasPictures());
         // Short votes are extended by the time taken so far, which exceeds the time to cast one
         // vote's ballots. So they get all ballots even on a slow machine.
-        Duration longer = Duration.between(begun, clock.instant());
-        return () -> complete(first, longer);
+        Duration extraTime = Duration.between(begun, clock.instant());
+        return () -> complete(first, extraTime);
     }
 
-    private void complete(DemoCommunity first, Duration longer) {
-        List<DemoVote> ending = new ArrayList<>(holdShortVotes(first, longer));
+    private void complete(DemoCommunity first, Duration extraTime) {
+        List<DemoVote> ending = new ArrayList<>(holdShortVotes(first, extraTime));
         first.decorate();
         openVotes(first, ProposalScript::hasPictures);
         Map<SpaceScript, DemoCommunity> founded = new LinkedHashMap<>();
         founded.put(script.spaces().getFirst(), first);
         for (SpaceScript space : script.spaces().subList(1, script.spaces().size())) {
-            DemoCommunity community = DemoCommunity.found(space, people);
+            DemoCommunity community = DemoCommunity.create(space, people);
             community.decorate();
             openVotes(community, _ -> true);
-            ending.addAll(holdShortVotes(community, longer));
+            ending.addAll(holdShortVotes(community, extraTime));
             founded.put(space, community);
         }
         ending.forEach(DemoVote::finish);
@@ -112,28 +112,28 @@ public final class DemoData {
     /** Publishes the proposals whose votes last for days, and then adds their ballots. */
     private void openVotes(DemoCommunity community, Predicate<ProposalScript> selected) {
         List<ProposalScript> open =
-                community.missing().stream()
+                community.missingProposals().stream()
                         .filter(proposal -> !proposal.endsSoon())
                         .filter(selected)
                         .toList();
         Parallel.map(open, proposal -> publish(proposal, community, Duration.ZERO))
-                .forEach(DemoVote::fill);
+                .forEach(DemoVote::castBallotsAndComment);
     }
 
     /** Holds one short vote after the other, so that each gets its ballots in time. */
-    private List<DemoVote> holdShortVotes(DemoCommunity community, Duration longer) {
+    private List<DemoVote> holdShortVotes(DemoCommunity community, Duration extraTime) {
         List<DemoVote> votes = new ArrayList<>();
-        for (ProposalScript proposal : community.missing()) {
+        for (ProposalScript proposal : community.missingProposals()) {
             if (proposal.endsSoon()) {
-                DemoVote vote = publish(proposal, community, longer);
-                vote.fill();
+                DemoVote vote = publish(proposal, community, extraTime);
+                vote.castBallotsAndComment();
                 votes.add(vote);
             }
         }
         return votes;
     }
 
-    private DemoVote publish(ProposalScript proposal, DemoCommunity community, Duration longer) {
-        return DemoVote.publish(proposal, community, longer, clock);
+    private DemoVote publish(ProposalScript proposal, DemoCommunity community, Duration extraTime) {
+        return DemoVote.publish(proposal, community, extraTime, clock);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 final class DemoMeeting {
 
     private static final String MEETINGS = "/api/v1/meetings";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** How long the last vote stays open for users who try the demo. */
     private static final Duration KEPT_OPEN = Duration.ofDays(30);
@@ -44,7 +44,7 @@ final class DemoMeeting {
         String id =
                 known.isTextual()
                         ? known.asText()
-                        : DemoVote.once(chair, MEETINGS, draft(script, community, now)).text("id");
+                        : DemoVote.postIdempotently(chair, MEETINGS, draft(script, community, now)).text("id");
         new DemoMeeting(script, community, id).begin(awaited, now);
     }
 
@@ -98,7 +98,7 @@ final class DemoMeeting {
     }
 
     private void amend(JsonNode item) {
-        DemoVote.once(
+        DemoVote.postIdempotently(
                 as(script.amendment().by()),
                 path + "/amendments",
                 Map.of(
@@ -130,7 +130,7 @@ final class DemoMeeting {
     private void decide(JsonNode item) {
         String proposal = vote(item, script.present());
         DemoPeople.allowConflict(chair().post(proposal + "/close", Map.of()));
-        Await.until(PATIENCE, () -> chair().get(proposal + "/result").succeeded());
+        Await.until(TIMEOUT, () -> chair().get(proposal + "/result").succeeded());
     }
 
     /**
@@ -152,7 +152,7 @@ final class DemoMeeting {
                         : item.at("/votes/0");
         String proposal = "/api/v1/proposals/" + vote.path("proposalId").asText();
         Await.until(
-                PATIENCE,
+                TIMEOUT,
                 () ->
                         !chair().get(path + "/floor")
                                 .orFail()

@@ -39,7 +39,7 @@ final class DemoPeople {
     }
 
     /** Signs these users in, registering those who have no account yet. */
-    void welcome(Collection<String> handles) {
+    void registerAndSignIn(Collection<String> handles) {
         List<Person> newcomers =
                 script.people().stream()
                         .filter(person ->

@@ -21,14 +21,14 @@ public final class DemoPictures {
     private static final Pattern PICTURE = Pattern.compile("(!\\[[^]]+]\\()([a-z-]+\\.png)\\)");
 
     private final String spaceId;
-    private boolean refused;
+    private boolean uploadFailed;
 
     public DemoPictures(String spaceId) {
         this.spaceId = spaceId;
     }
 
     /** Whether the text shows pictures, by file names that {@link Drawing#named} knows. */
-    static boolean isIn(List<String> markdown) {
+    static boolean hasPictures(List<String> markdown) {
         return markdown.stream().anyMatch(line -> PICTURE.matcher(line).find());
     }
 
@@ -44,7 +44,7 @@ public final class DemoPictures {
      * Uploads the text's pictures as its author, and returns the text with their URLs. Leaves out
      * lines whose picture could not be uploaded.
      */
-    List<String> uploaded(List<String> markdown, ApiClient author) {
+    List<String> uploadAndLink(List<String> markdown, ApiClient author) {
         List<String> lines = new ArrayList<>();
         for (String line : markdown) {
             Matcher picture = PICTURE.matcher(line);
@@ -60,12 +60,12 @@ public final class DemoPictures {
     }
 
     /** Uploads a drawing and returns its key; empty if the upload fails. */
-    public Optional<String> key(String fileName, ApiClient member) {
+    public Optional<String> uploadDrawing(String fileName, ApiClient member) {
         return upload(fileName, member).map(file -> file.text("key"));
     }
 
     private Optional<Reply> upload(String fileName, ApiClient member) {
-        if (refused) {
+        if (uploadFailed) {
             return Optional.empty();
         }
         byte[] png = Drawing.named(fileName).orElseThrow().png();
@@ -78,7 +78,7 @@ public final class DemoPictures {
                             .orFail());
         } catch (IllegalStateException | UncheckedIOException _) {
             // Skip later uploads, which would also wait and fail.
-            refused = true;
+            uploadFailed = true;
             return Optional.empty();
         }
     }

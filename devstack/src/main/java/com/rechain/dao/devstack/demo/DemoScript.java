@@ -63,7 +63,7 @@ public record DemoScript(
     }
 
     /** This script with its first space only, for uses that need some data quickly. */
-    public DemoScript beginning() {
+    public DemoScript firstSpaceOnly() {
         return new DemoScript(password, signIn, people, spaces.subList(0, 1));
     }
 }

@@ -40,21 +40,21 @@ final class DemoVote {
 
     /**
      * Creates and publishes the proposal, and has members sign it if the space requires that. The
-     * script's voting period is extended by {@code longer}.
+     * script's voting period is extended by {@code extraTime}.
      */
     static DemoVote publish(
-            ProposalScript script, DemoCommunity community, Duration longer, Clock clock) {
-        Duration period = script.votingPeriod().plus(longer);
+            ProposalScript script, DemoCommunity community, Duration extraTime, Clock clock) {
+        Duration period = script.votingPeriod().plus(extraTime);
         ApiClient author = community.member(script.author()).api();
         Map<String, Object> draft = draft(script, community, period, clock.instant());
-        String path = "/api/v1/proposals/" + once(author, "/api/v1/proposals", draft).text("id");
+        String path = "/api/v1/proposals/" + postIdempotently(author, "/api/v1/proposals", draft).text("id");
         DemoVote vote = new DemoVote(script, community, path, period);
-        vote.sign(once(author, path + "/publish", Map.of()));
+        vote.sign(postIdempotently(author, path + "/publish", Map.of()));
         return vote;
     }
 
     /** Casts the ballots as soon as the vote is open, and adds the comments. */
-    void fill() {
+    void castBallotsAndComment() {
         List<Ballot> ballots = community.ballots(script);
         if (!ballots.isEmpty()) {
             Await.until(OPENS_WITHIN, () -> !BEFORE_THE_VOTE.contains(state()));
@@ -70,7 +70,7 @@ final class DemoVote {
         Veto veto = script.veto();
         if (veto != null && Await.until(CLOSES_WITHIN, () -> state().equals("CHALLENGE"))) {
             ApiClient guardian = community.member(veto.by()).api();
-            once(guardian, path + "/veto", Map.of("reason", veto.reason()));
+            postIdempotently(guardian, path + "/veto", Map.of("reason", veto.reason()));
         }
     }
 
@@ -80,7 +80,7 @@ final class DemoVote {
         Map<String, Object> draft = new HashMap<>();
         draft.put("spaceId", community.id());
         draft.put("title", script.title());
-        draft.put("body", String.join("\n", community.body(script)));
+        draft.put("body", String.join("\n", community.uploadPicturesAndGetBody(script)));
         draft.put("system", script.system());
         draft.put("choices", script.choices());
         draft.put("rules", script.rules());
@@ -117,7 +117,7 @@ final class DemoVote {
         if (parentId != null) {
             body.put("parentId", parentId);
         }
-        Reply added = once(community.member(comment.by()).api(), path + "/comments", body);
+        Reply added = postIdempotently(community.member(comment.by()).api(), path + "/comments", body);
         comment.answers().forEach(answer -> comment(answer, added.text("id")));
     }
 
@@ -130,7 +130,7 @@ final class DemoVote {
     }
 
     /** Posts with an idempotency key, so that retries are safe. Throws on failure. */
-    static Reply once(ApiClient api, String path, Map<String, Object> body) {
+    static Reply postIdempotently(ApiClient api, String path, Map<String, Object> body) {
         return api.with("Idempotency-Key", UUID.randomUUID().toString()).post(path, body).orFail();
     }
 }

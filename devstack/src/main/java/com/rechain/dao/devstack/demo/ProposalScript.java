@@ -68,7 +68,7 @@ public record ProposalScript(
     }
 
     boolean hasPictures() {
-        return DemoPictures.isIn(body);
+        return DemoPictures.hasPictures(body);
     }
 
     Duration untilStart() {

@@ -28,21 +28,21 @@ public final class Turnout {
      * has too few members.
      */
     public static List<Ballot> of(DemoScript script, SpaceScript space, ProposalScript proposal) {
-        Iterator<String> others = inTurn(script, space, proposal).iterator();
+        Iterator<String> others = votersInRotation(script, space, proposal).iterator();
         List<Ballot> ballots = new ArrayList<>();
-        for (Ballots equal : proposal.ballots()) {
-            if (equal.by() != null) {
-                ballots.add(new Ballot(equal.by(), equal.choice(), equal.reason()));
+        for (Ballots group : proposal.ballots()) {
+            if (group.by() != null) {
+                ballots.add(new Ballot(group.by(), group.choice(), group.reason()));
                 continue;
             }
-            for (int n = 0; n < Math.max(1, equal.count()) && others.hasNext(); n++) {
-                ballots.add(new Ballot(others.next(), equal.choice(), equal.reason()));
+            for (int n = 0; n < Math.max(1, group.count()) && others.hasNext(); n++) {
+                ballots.add(new Ballot(others.next(), group.choice(), group.reason()));
             }
         }
         return ballots;
     }
 
-    private static List<String> inTurn(
+    private static List<String> votersInRotation(
             DemoScript script, SpaceScript space, ProposalScript proposal) {
         List<String> members =
                 new ArrayList<>(space.roster().stream().map(Member::handle).toList());
@@ -61,9 +61,9 @@ public final class Turnout {
 
     private static List<String> named(ProposalScript proposal) {
         List<String> named = new ArrayList<>();
-        for (Ballots equal : proposal.ballots()) {
-            if (equal.by() != null) {
-                named.add(equal.by());
+        for (Ballots group : proposal.ballots()) {
+            if (group.by() != null) {
+                named.add(group.by());
             }
         }
         return named;

@@ -50,7 +50,7 @@ public final class DisturbCommand implements Callable<Integer> {
         builder.environment().put(FrozenProcesses.VARIABLE, folder.toString());
         Process process = builder.start();
         FrozenProcesses frozen = new FrozenProcesses(Optional.of(folder));
-        Disturbance disturbance = Disturbance.of(process.toHandle(), frozen, chosen);
+        Disturbance disturbance = Disturbance.start(process.toHandle(), frozen, chosen);
         // After Ctrl-C, this process ends first and must not leave paused processes behind.
         Thread resumeProcesses = new Thread(disturbance::close);
         Runtime.getRuntime().addShutdownHook(resumeProcesses);

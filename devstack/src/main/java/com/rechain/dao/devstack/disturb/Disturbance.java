@@ -22,12 +22,12 @@ final class Disturbance implements AutoCloseable {
      * @param root the process whose descendants are paused; the process itself is not
      * @param frozen processes that a test has stopped on purpose and that must stay stopped
      */
-    static Disturbance of(ProcessHandle root, FrozenProcesses frozen, long seed) {
+    static Disturbance start(ProcessHandle root, FrozenProcesses frozen, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Thread> threads = new ArrayList<>();
-        threads.add(started("pauses", new ProcessPauses(root, frozen, random.split())));
+        threads.add(startThread("pauses", new ProcessPauses(root, frozen, random.split())));
         for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            threads.add(started("busy-" + i, new BusyLoop(random.split())));
+            threads.add(startThread("busy-" + i, new BusyLoop(random.split())));
         }
         return new Disturbance(threads);
     }
@@ -45,7 +45,7 @@ final class Disturbance implements AutoCloseable {
         }
     }
 
-    private static Thread started(String name, Runnable work) {
+    private static Thread startThread(String name, Runnable work) {
         return Thread.ofPlatform().daemon().name(name).start(work);
     }
 }

@@ -93,10 +93,10 @@ public final class EmbeddedBacking implements BackingServices {
 
     private void startDatabases() {
         Parallel.start(() -> startDatabase(primary), () -> startDatabase(replica));
-        replication.allowAt(primary());
-        replication.follow(primary(), replica());
+        replication.createReplicationAccount(primary());
+        replication.startReplication(primary(), replica());
         schemas.provision(primary());
-        schemas.awaitAt(replica());
+        schemas.awaitReplication(replica());
     }
 
     private static void startDatabase(MariaDb mariaDb) {

@@ -110,7 +110,7 @@ final class KafkaBroker {
                                 + " kafka-broker.");
             }
             String classPath = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            JarFiles.require("kafka", JarFiles.of(classPath), JarFiles.FETCHED);
+            JarFiles.require("kafka", JarFiles.of(classPath), JarFiles.REDOWNLOAD_ADVICE);
             return classPath;
         } catch (IOException e) {
             throw new LaunchException("Failed to read the class path of the Kafka broker.", e);

@@ -17,7 +17,7 @@ final class MariaDbReplication {
         this.account = new Account(ACCOUNT, secrets.value("db." + ACCOUNT));
     }
 
-    void allowAt(Database primary) {
+    void createReplicationAccount(Database primary) {
         primary.execute(
                 "set up replication",
                 "CREATE USER IF NOT EXISTS '%s'@'%%' IDENTIFIED BY '%s'"
@@ -25,7 +25,7 @@ final class MariaDbReplication {
                 "GRANT REPLICATION SLAVE ON *.* TO '%s'@'%%'".formatted(account.name()));
     }
 
-    void follow(Database primary, Database replica) {
+    void startReplication(Database primary, Database replica) {
         replica.execute(
                 "set up replication",
                 "STOP SLAVE",

@@ -30,9 +30,9 @@ public final class AotCache {
         this.file = file;
     }
 
-    /** Stores {@code made} as the cache of a service in its current build. */
-    public static void keep(Path root, ServiceName service, Training training, Path made) {
-        ServiceJvm.cache(root, service, training).replaceBy(made);
+    /** Stores {@code newCache} as the cache of a service in its current build. */
+    public static void keep(Path root, ServiceName service, Training training, Path newCache) {
+        ServiceJvm.cache(root, service, training).replaceBy(newCache);
     }
 
     /** Whether every service has a cache for its current build. */
@@ -64,7 +64,7 @@ public final class AotCache {
     }
 
     /** Stores a new cache and deletes the caches of earlier builds. */
-    void replaceBy(Path made) {
+    void replaceBy(Path newCache) {
         try {
             Files.createDirectories(folder);
             try (Stream<Path> files = Files.list(folder)) {
@@ -72,7 +72,7 @@ public final class AotCache {
                     Files.delete(old);
                 }
             }
-            Files.move(made, file);
+            Files.move(newCache, file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -115,7 +115,7 @@ public final class Fleet implements AutoCloseable {
     }
 
     private void keep(ServiceInstance instance, CacheKeeper keeper) {
-        Path cache = ServiceJvm.trained(state, instance.service());
+        Path cache = ServiceJvm.trainingOutput(state, instance.service());
         if (Files.notExists(cache)) {
             throw instance.server().process().failure("wrote no AOT cache");
         }
@@ -142,12 +142,12 @@ public final class Fleet implements AutoCloseable {
      *
      * @param settings the settings of the fleet, or others for different ports or another AOT mode
      */
-    public ServiceInstance another(ServiceName service, FleetSettings settings) {
+    public ServiceInstance prepareExtraInstance(ServiceName service, FleetSettings settings) {
         ServiceInstance first = of(service).getFirst();
         InstancePorts ports = settings.ports().of(service, of(service).size());
         Map<String, String> variables = new HashMap<>(first.variables());
         variables.putAll(settings.variablesOf(service));
-        variables.putAll(ServiceEnvironment.own(ports));
+        variables.putAll(ServiceEnvironment.portVariables(ports));
         String name = service.text() + "-" + (of(service).size() + 1);
         return instance(service, ports, spec(name, service, variables, settings));
     }

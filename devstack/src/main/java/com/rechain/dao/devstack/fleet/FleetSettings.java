@@ -140,8 +140,8 @@ public record FleetSettings(
     }
 
     /** Sets the maximum heap of a service's JVMs, such as {@code 512m}. */
-    public FleetSettings withHeap(ServiceName service, String largest) {
-        return withVariable(service, HEAP, largest);
+    public FleetSettings withHeap(ServiceName service, String maxHeap) {
+        return withVariable(service, HEAP, maxHeap);
     }
 
     public FleetSettings withAot(AotMode mode) {

@@ -28,7 +28,7 @@ final class ServiceEnvironment {
     Map<String, String> of(ServiceName service, InstancePorts own) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("DAO_HTTP_HOST", "127.0.0.1");
-        variables.putAll(own(own));
+        variables.putAll(portVariables(own));
         variables.put("DAO_REDIS_URL", "redis://" + backing.redis().address());
         variables.put("DAO_USER_SERVICE_URL", url(ServiceName.USER_SERVICE));
         variables.put("DAO_INTERNAL_SECRET", backing.secrets().value("internal"));
@@ -74,7 +74,7 @@ final class ServiceEnvironment {
     }
 
     /** The variables that differ between the instances of a service. */
-    static Map<String, String> own(InstancePorts ports) {
+    static Map<String, String> portVariables(InstancePorts ports) {
         return Map.of(
                 "DAO_HTTP_PORT", Integer.toString(ports.http()),
                 "DAO_MANAGEMENT_PORT", Integer.toString(ports.management()));
@@ -106,9 +106,9 @@ final class ServiceEnvironment {
 
     private Map<String, String> database(Schema schema) {
         Secrets secrets = backing.secrets();
-        Account owner = SchemaRole.OWNER.in(schema, secrets);
-        Account app = SchemaRole.APP.in(schema, secrets);
-        Account read = SchemaRole.READ.in(schema, secrets);
+        Account owner = SchemaRole.OWNER.accountIn(schema, secrets);
+        Account app = SchemaRole.APP.accountIn(schema, secrets);
+        Account read = SchemaRole.READ.accountIn(schema, secrets);
         return Map.of(
                 "DAO_DB_PRIMARY_URL", backing.primary().jdbcUrl(schema),
                 "DAO_DB_USERNAME", app.name(),

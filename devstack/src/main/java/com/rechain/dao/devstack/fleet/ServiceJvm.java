@@ -47,7 +47,7 @@ final class ServiceJvm {
     }
 
     /** The file to which a training run writes its cache. */
-    static Path trained(Path state, ServiceName service) {
+    static Path trainingOutput(Path state, ServiceName service) {
         return state.toAbsolutePath().resolve(service.text() + ".aot");
     }
 
@@ -97,7 +97,7 @@ final class ServiceJvm {
                             .filter(AotCache::exists)
                             .findFirst()
                             .map(cache -> "-XX:AOTCache=" + cache.file());
-            case TRAIN -> Optional.of("-XX:AOTCacheOutput=" + trained(settings.state(), service));
+            case TRAIN -> Optional.of("-XX:AOTCacheOutput=" + trainingOutput(settings.state(), service));
             case OFF -> Optional.empty();
         };
     }

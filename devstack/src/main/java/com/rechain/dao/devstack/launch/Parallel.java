@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 /** Runs independent tasks at the same time. */
 public final class Parallel {
 
-    private static final int FEW = 4;
+    private static final int THREAD_COUNT = 4;
 
     private Parallel() {}
 
     /** Runs a task for each item, a few at a time, and returns the results in their order. */
     public static <T, R> List<R> map(List<T> items, Function<T, R> task) {
-        try (ExecutorService threads = Executors.newFixedThreadPool(FEW)) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(THREAD_COUNT)) {
             List<CompletableFuture<R>> started =
                     items.stream()
                             .map(item ->

@@ -67,7 +67,7 @@ public final class MailCatcher {
                                 + " devstack.");
             }
             String classPath = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            JarFiles.require(NAME, JarFiles.of(classPath), JarFiles.FETCHED);
+            JarFiles.require(NAME, JarFiles.of(classPath), JarFiles.REDOWNLOAD_ADVICE);
             return classPath;
         } catch (IOException e) {
             throw new LaunchException("Failed to read the class path of the mail catcher.", e);

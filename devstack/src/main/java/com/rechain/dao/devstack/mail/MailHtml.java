@@ -18,7 +18,7 @@ final class MailHtml {
     /** Opens links in a new tab, because most pages refuse to be shown in a frame. */
     private static final String NEW_TAB = "<base target=\"_blank\">";
 
-    private static final String FRAME =
+    private static final String PAGE_TEMPLATE =
             """
             <!doctype html>
             <html lang="en">
@@ -68,7 +68,7 @@ final class MailHtml {
                 %s\
                 """
                         .formatted(received, table);
-        return FRAME.formatted("Mail", "<meta http-equiv=\"refresh\" content=\"5\">", body);
+        return PAGE_TEMPLATE.formatted("Mail", "<meta http-equiv=\"refresh\" content=\"5\">", body);
     }
 
     /** One mail: its content as HTML and as text, and its headers. */
@@ -100,7 +100,7 @@ final class MailHtml {
                                 html,
                                 mail.text().isEmpty() ? "(none)" : escaped(mail.text()),
                                 escaped(mail.headers()));
-        return FRAME.formatted(subject(mail), "", body);
+        return PAGE_TEMPLATE.formatted(subject(mail), "", body);
     }
 
     /** A mail's HTML body for the iframe, with links set to open in a new tab. */
@@ -116,7 +116,7 @@ final class MailHtml {
                 <h1>There is no such mail</h1>
                 <p>Only the newest mails are kept, and none after a restart. <a href="/">All mail</a></p>\
                 """;
-        return FRAME.formatted("Not found", "", body);
+        return PAGE_TEMPLATE.formatted("Not found", "", body);
     }
 
     private static String row(CaughtMail mail) {

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
  */
 final class MailPages implements HttpHandler {
     private static final String HTML = "text/html; charset=utf-8";
-    private static final String OWN_PAGE =
+    private static final String PAGE_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; frame-src 'self'; base-uri 'none'";
 
     /** The CSP for a mail's HTML: no scripts, no remote content; links may open new tabs. */
-    private static final String CONTENT_OF_A_MAIL =
+    private static final String MAIL_POLICY =
             "sandbox allow-popups allow-popups-to-escape-sandbox; default-src 'none';"
                     + " style-src 'unsafe-inline'; img-src data:";
 
@@ -58,7 +58,7 @@ final class MailPages implements HttpHandler {
             return page(MailHtml.list(mailbox.newestFirst(), mailbox.received()));
         }
         if (path.equals("/mails.json")) {
-            return new Reply(200, "application/json", OWN_PAGE, json(query));
+            return new Reply(200, "application/json", PAGE_POLICY, json(query));
         }
         Matcher mail = MAIL.matcher(path);
         if (!mail.matches()) {
@@ -68,7 +68,7 @@ final class MailPages implements HttpHandler {
         Function<CaughtMail, Reply> view =
                 mail.group(2) == null
                         ? found -> page(MailHtml.mail(found))
-                        : found -> new Reply(200, HTML, CONTENT_OF_A_MAIL, MailHtml.framed(found));
+                        : found -> new Reply(200, HTML, MAIL_POLICY, MailHtml.framed(found));
         return mailbox.find(number).map(view).orElseGet(MailPages::missing);
     }
 
@@ -88,10 +88,10 @@ final class MailPages implements HttpHandler {
     }
 
     private static Reply page(String html) {
-        return new Reply(200, HTML, OWN_PAGE, html);
+        return new Reply(200, HTML, PAGE_POLICY, html);
     }
 
     private static Reply missing() {
-        return new Reply(404, HTML, OWN_PAGE, MailHtml.missing());
+        return new Reply(404, HTML, PAGE_POLICY, MailHtml.missing());
     }
 }

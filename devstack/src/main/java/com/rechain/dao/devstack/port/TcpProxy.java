@@ -79,7 +79,7 @@ public final class TcpProxy implements AutoCloseable {
     private void accept() {
         while (!listener.isClosed()) {
             try {
-                connect(keep(listener.accept()));
+                connect(track(listener.accept()));
             } catch (IOException _) {
                 // The listener was closed, or the client gave up.
             }
@@ -87,18 +87,18 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /** If the target cannot be reached, the client's connection is closed. */
-    private void connect(Socket near) throws IOException {
+    private void connect(Socket client) throws IOException {
         try {
-            Socket far = keep(new Socket(host, target));
-            Thread.ofVirtual().start(() -> pass(near, far));
-            Thread.ofVirtual().start(() -> pass(far, near));
+            Socket server = track(new Socket(host, target));
+            Thread.ofVirtual().start(() -> pass(client, server));
+            Thread.ofVirtual().start(() -> pass(server, client));
         } catch (IOException e) {
-            near.close();
+            client.close();
             throw e;
         }
     }
 
-    private Socket keep(Socket socket) throws IOException {
+    private Socket track(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
         open.add(socket);
         return socket;

@@ -90,9 +90,9 @@ public final class ChildProcess {
         handle().ifPresent(process -> {
             resume(process);
             process.destroy();
-            if (!ended(process, limit)) {
+            if (!awaitExit(process, limit)) {
                 process.destroyForcibly();
-                ended(process, KILL_LIMIT);
+                awaitExit(process, KILL_LIMIT);
             }
         });
         pidFile.delete();
@@ -102,7 +102,7 @@ public final class ChildProcess {
     public void kill() {
         handle().ifPresent(process -> {
             process.destroyForcibly();
-            ended(process, KILL_LIMIT);
+            awaitExit(process, KILL_LIMIT);
         });
         pidFile.delete();
     }
@@ -166,7 +166,7 @@ public final class ChildProcess {
                 .findFirst();
     }
 
-    private static boolean ended(ProcessHandle process, Duration limit) {
+    private static boolean awaitExit(ProcessHandle process, Duration limit) {
         try {
             process.onExit().get(limit.toMillis(), TimeUnit.MILLISECONDS);
             return true;

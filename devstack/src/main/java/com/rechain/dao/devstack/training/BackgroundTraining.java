@@ -70,7 +70,7 @@ public final class BackgroundTraining implements AutoCloseable {
      * Whether a service has no AOT cache yet and there is enough memory for a second platform.
      * Always false with containers, because they would not run at low priority.
      */
-    public static boolean isOfUse(Workspace workspace) {
+    public static boolean shouldRun(Workspace workspace) {
         return workspace.containers().isEmpty()
                 && !AotCache.existsForAll(workspace.root(), Training.FULL)
                 && availableKib() >= MEMORY_KIB;
@@ -79,7 +79,7 @@ public final class BackgroundTraining implements AutoCloseable {
     /** Trains with retries and prints the outcome. Returns when done or closed. */
     public void run(Console console) throws InterruptedException {
         console.print("  Training the services in the background, with idle processor time");
-        for (int attempt = 1; attemptEnds(); attempt++) {
+        for (int attempt = 1; runAttempt(); attempt++) {
             if (isTrained.getAsBoolean()) {
                 console.print(
                         "  The services are trained. For full speed, stop ./dao up and start it again");
@@ -100,7 +100,7 @@ public final class BackgroundTraining implements AutoCloseable {
     }
 
     /** Runs one attempt. Returns false if the training was closed before or meanwhile. */
-    private boolean attemptEnds() {
+    private boolean runAttempt() {
         start().ifPresent(running -> running.onExit().join());
         return closed.getCount() > 0;
     }

@@ -29,9 +29,9 @@ final class TrainingTraffic {
     private static final int MEMBERS = 8;
 
     /** The length of the request cycle. Each member completes at least one cycle. */
-    private static final int KINDS = 32;
+    private static final int CYCLE_LENGTH = 32;
 
-    private static final Duration OPEN = Duration.ofHours(1);
+    private static final Duration VOTING_PERIOD = Duration.ofHours(1);
 
     private final ApiClient anonymous;
     private final URI gateway;
@@ -46,7 +46,7 @@ final class TrainingTraffic {
      * Runs for {@code length}. Throws an exception if there were almost no successful responses.
      */
     void run(Duration length) {
-        DemoScript script = DemoScript.shipped().beginning();
+        DemoScript script = DemoScript.shipped().firstSpaceOnly();
         new DemoData(script, gateway, Clock.systemUTC()).create();
         SpaceScript first = script.spaces().getFirst();
         List<SignedIn> members =
@@ -87,7 +87,7 @@ final class TrainingTraffic {
         }
 
         void act(Instant end) {
-            for (int n = 0; n < KINDS || Instant.now().isBefore(end); n++) {
+            for (int n = 0; n < CYCLE_LENGTH || Instant.now().isBefore(end); n++) {
                 try {
                     if (step(n).succeeded()) {
                         answered.incrementAndGet();
@@ -100,17 +100,17 @@ final class TrainingTraffic {
 
         private Reply step(int n) {
             if (n % 100 == 0) {
-                return open();
+                return publishProposal();
             }
             if (n % 50 == 0) {
                 return upload(n);
             }
             if (n % 100 == 99) {
-                return found(n);
+                return createSpace(n);
             }
             String proposal = proposals.get(n % proposals.size());
             ApiClient api = member.api().withAttempts(1);
-            return switch (n % KINDS) {
+            return switch (n % CYCLE_LENGTH) {
                 case 1, 4, 8, 12, 16 -> api.put(proposal + "/ballot", Map.of("choice", 1 + n % 3));
                 case 2 -> api.post(proposal + "/comments", Map.of("body", "Comment " + n));
                 case 3 -> api.get(proposal + "/comments");
@@ -155,7 +155,7 @@ final class TrainingTraffic {
             return reply;
         }
 
-        private Reply found(int n) {
+        private Reply createSpace(int n) {
             return member.api()
                     .post(
                             "/api/v1/spaces",
@@ -180,7 +180,7 @@ final class TrainingTraffic {
         }
 
         /** Creates and publishes a proposal, and updates the list of known proposals. */
-        private Reply open() {
+        private Reply publishProposal() {
             Reply draft =
                     member.api()
                             .post(
@@ -196,7 +196,7 @@ final class TrainingTraffic {
                                             "system",
                                             "basic",
                                             "endsAt",
-                                            Instant.now().plus(OPEN).toString()));
+                                            Instant.now().plus(VOTING_PERIOD).toString()));
             if (draft.succeeded()) {
                 member.api().post("/api/v1/proposals/" + draft.text("id") + "/publish", Map.of());
             }

@@ -48,7 +48,7 @@ class DemoPicturesTest {
 
     @Test
     void textsGetTheAddressesOfUploadedPictures() {
-        assertThat(new DemoPictures("7").uploaded(BODY, client()))
+        assertThat(new DemoPictures("7").uploadAndLink(BODY, client()))
                 .containsExactly("Four places.", "![A map of them](/images/k)", "Rank them.");
         assertThat(requests).containsExactly("/api/v1/uploads?spaceId=7&name=harbour-map.png");
     }
@@ -58,8 +58,8 @@ class DemoPicturesTest {
         status = 404;
         DemoPictures pictures = new DemoPictures("7");
 
-        assertThat(pictures.uploaded(BODY, client())).containsExactly("Four places.", "Rank them.");
-        assertThat(pictures.key("harbour-logo.png", client())).isEmpty();
+        assertThat(pictures.uploadAndLink(BODY, client())).containsExactly("Four places.", "Rank them.");
+        assertThat(pictures.uploadDrawing("harbour-logo.png", client())).isEmpty();
         assertThat(requests).hasSize(1);
     }
 

@@ -65,7 +65,7 @@ class DemoScriptTest {
 
     @Test
     void theFirstSpaceHasOpenScheduledAndDecidedVotes() {
-        List<ProposalScript> proposals = SCRIPT.beginning().spaces().getFirst().proposals();
+        List<ProposalScript> proposals = SCRIPT.firstSpaceOnly().spaces().getFirst().proposals();
 
         assertThat(proposals).filteredOn(ProposalScript::endsSoon).hasSizeGreaterThan(2);
         assertThat(proposals)

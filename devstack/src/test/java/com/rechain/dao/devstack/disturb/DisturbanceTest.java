@@ -43,7 +43,7 @@ class DisturbanceTest {
 
     @Test
     void aBusyProcessIsPausedAndRunsAgainAtTheEnd() {
-        try (Disturbance _ = Disturbance.of(root.toHandle(), frozen, 1)) {
+        try (Disturbance _ = Disturbance.start(root.toHandle(), frozen, 1)) {
             assertThat(Await.until(LIMIT, this::stopped)).isTrue();
             assertThat(Await.until(LIMIT, () -> !stopped())).isTrue();
             assertThat(Await.until(LIMIT, this::stopped)).isTrue();
@@ -54,7 +54,7 @@ class DisturbanceTest {
 
     @Test
     void aFrozenProcessStaysFrozen() {
-        try (Disturbance _ = Disturbance.of(root.toHandle(), frozen, 1)) {
+        try (Disturbance _ = Disturbance.start(root.toHandle(), frozen, 1)) {
             assertThat(Await.until(LIMIT, this::stopped)).isTrue();
 
             frozen.add(worker);

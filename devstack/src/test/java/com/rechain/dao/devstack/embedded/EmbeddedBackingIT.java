@@ -108,7 +108,7 @@ class EmbeddedBackingIT {
 
     @Test
     void anAccountReachesItsOwnSchemaOnly() {
-        Account voting = SchemaRole.APP.in(Schema.VOTING, backing.secrets());
+        Account voting = SchemaRole.APP.accountIn(Schema.VOTING, backing.secrets());
 
         assertThat(backing.primary().accepts(voting, "voting")).isTrue();
         assertThat(backing.primary().accepts(voting, "users")).isFalse();
@@ -191,7 +191,7 @@ class EmbeddedBackingIT {
     }
 
     private static boolean has(Database database, String text) {
-        Account reader = SchemaRole.READ.in(Schema.USERS, backing.secrets());
+        Account reader = SchemaRole.READ.accountIn(Schema.USERS, backing.secrets());
         try (Connection connection = database.connect(reader, "users");
                 Statement sql = connection.createStatement();
                 ResultSet rows =
@@ -203,7 +203,7 @@ class EmbeddedBackingIT {
     }
 
     private static Account owner() {
-        return SchemaRole.OWNER.in(Schema.USERS, backing.secrets());
+        return SchemaRole.OWNER.accountIn(Schema.USERS, backing.secrets());
     }
 
     private static void run(Account account, String statement) {

@@ -144,7 +144,7 @@ class PersonalDataIT {
             try (Connection connection =
                     backing.primary()
                             .connect(
-                                    SchemaRole.APP.in(schema, backing.secrets()),
+                                    SchemaRole.APP.accountIn(schema, backing.secrets()),
                                     schema.schemaName())) {
                 traces.addAll(StoredTexts.find(connection, text));
             } catch (SQLException e) {

@@ -99,7 +99,7 @@ class ReconciliationIT {
 
     private Reconciliation compare(Scenario scenario, List<String> proposals) throws SQLException {
         try (Connection primary = suite.backing().primary().connect()) {
-            return new Reconciler(new DatabaseLedger(primary), log.sinceThen(primary))
+            return new Reconciler(new DatabaseLedger(primary), log.awaitAllEvents(primary))
                     .compare(
                             scenario,
                             prefix + "-00",

@@ -114,7 +114,7 @@ public final class MixedLoad {
     /** Failures count here, not microseconds, so it leaves the processors to the platform. */
     private static OpenLoop generator() {
         OpenLoop loop = new OpenLoop(Platform.url());
-        loop.relax();
+        loop.allowLateSends();
         loop.awaitResponsesFor(Duration.ofSeconds(45));
         return loop;
     }

@@ -88,7 +88,7 @@ public final class ShippedPlatform implements AutoCloseable {
         FleetSettings changed = tested.withJvmOption(ServiceName.GATEWAY, options);
         AllowedDifferences.require(
                 tested.variablesOf(ServiceName.GATEWAY), changed.variablesOf(ServiceName.GATEWAY));
-        return fleet.another(ServiceName.GATEWAY, changed);
+        return fleet.prepareExtraInstance(ServiceName.GATEWAY, changed);
     }
 
     /**

@@ -95,7 +95,7 @@ public final class EdgeStack extends Stack {
         CfnParameter blocked =
                 parameter("BlockedCountries", "CommaDelimitedList", "ISO codes; empty blocks none");
         blocked.setDefaultValue("");
-        CfnCondition some =
+        CfnCondition anyBlocked =
                 CfnCondition.Builder.create(this, "SomeCountriesAreBlocked")
                         .expression(
                                 Fn.conditionNot(
@@ -107,7 +107,7 @@ public final class EdgeStack extends Stack {
         raw.addPropertyOverride(
                 "DistributionConfig.Restrictions.GeoRestriction",
                 Fn.conditionIf(
-                        some.getLogicalId(),
+                        anyBlocked.getLogicalId(),
                         Map.of(
                                 "RestrictionType",
                                 "blacklist",

@@ -28,7 +28,7 @@ final class HeaderPolicies {
             "default-src 'self'; img-src 'self' blob:; object-src 'none'; base-uri 'none';"
                     + " form-action 'self'; frame-ancestors 'none'";
 
-    private static final String RUN_NOTHING = "default-src 'none'; sandbox";
+    private static final String SANDBOX_POLICY = "default-src 'none'; sandbox";
 
     private final ResponseHeadersPolicy api;
     private final ResponseHeadersPolicy web;
@@ -38,7 +38,7 @@ final class HeaderPolicies {
         api = policy(scope, "Api", ResponseSecurityHeadersBehavior.builder(), false).build();
         web = policy(scope, "Web", forContent(pagePolicy(scope)), true).build();
         images =
-                policy(scope, "Images", forContent(RUN_NOTHING), true)
+                policy(scope, "Images", forContent(SANDBOX_POLICY), true)
                         .customHeadersBehavior(
                                 ResponseCustomHeadersBehavior.builder()
                                         .customHeaders(List.of(header("Vary", "Accept")))

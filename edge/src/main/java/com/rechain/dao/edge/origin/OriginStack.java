@@ -61,9 +61,9 @@ public final class OriginStack extends Stack {
 
     /** Two secrets can be valid at once, because CloudFront needs minutes to apply a new one. */
     private OriginSecrets secrets() {
-        CfnParameter now = parameter("OriginSecret", "String", "Secret that CloudFront sends");
-        now.setNoEcho(true);
-        now.setAllowedPattern(OriginSecrets.FORM);
+        CfnParameter current = parameter("OriginSecret", "String", "Secret that CloudFront sends");
+        current.setNoEcho(true);
+        current.setAllowedPattern(OriginSecrets.FORM);
         CfnParameter other =
                 parameter(
                         "OtherOriginSecret",
@@ -72,19 +72,19 @@ public final class OriginStack extends Stack {
         other.setNoEcho(true);
         other.setAllowedPattern(OriginSecrets.FORM + "|");
         other.setDefaultValue("");
-        CfnCondition two =
+        CfnCondition hasSecond =
                 CfnCondition.Builder.create(this, "TwoSecretsAreGood")
                         .expression(
                                 Fn.conditionNot(Fn.conditionEquals(other.getValueAsString(), "")))
                         .build();
         String second =
-                Fn.conditionIf(two.getLogicalId(), other.getValueAsString(), now.getValueAsString())
+                Fn.conditionIf(hasSecond.getLogicalId(), other.getValueAsString(), current.getValueAsString())
                         .toString();
         String secondOrNone =
-                Fn.conditionIf(two.getLogicalId(), other.getValueAsString(), Aws.NO_VALUE)
+                Fn.conditionIf(hasSecond.getLogicalId(), other.getValueAsString(), Aws.NO_VALUE)
                         .toString();
         return new OriginSecrets(
-                now.getValueAsString(), second, List.of(now.getValueAsString(), secondOrNone));
+                current.getValueAsString(), second, List.of(current.getValueAsString(), secondOrNone));
     }
 
     private CfnParameter parameter(String name, String type, String description) {

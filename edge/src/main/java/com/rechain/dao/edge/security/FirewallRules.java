@@ -60,13 +60,13 @@ final class FirewallRules {
     }
 
     /** Blocks an IP address that sends more than {@code limit} matching requests a minute. */
-    static RuleProperty perMinute(int priority, String name, int limit, StatementProperty ofThese) {
+    static RuleProperty perMinute(int priority, String name, int limit, StatementProperty requests) {
         RateBasedStatementProperty rate =
                 RateBasedStatementProperty.builder()
                         .aggregateKeyType("IP")
                         .limit(limit)
                         .evaluationWindowSec(60)
-                        .scopeDownStatement(ofThese)
+                        .scopeDownStatement(requests)
                         .build();
         RuleActionProperty tooMany =
                 RuleActionProperty.builder()
@@ -88,7 +88,7 @@ final class FirewallRules {
                 .priority(priority)
                 .name(name)
                 .statement(statement)
-                .visibilityConfig(counted(name));
+                .visibilityConfig(metricsNamed(name));
     }
 
     /** Compares {@code field} with {@code text}; {@code how} is a WAF positional constraint. */
@@ -139,7 +139,7 @@ final class FirewallRules {
                 .build();
     }
 
-    static VisibilityConfigProperty counted(String name) {
+    static VisibilityConfigProperty metricsNamed(String name) {
         return VisibilityConfigProperty.builder()
                 .metricName(name)
                 .cloudWatchMetricsEnabled(true)

@@ -37,7 +37,7 @@ public final class OriginFirewall {
                                 DefaultActionProperty.builder()
                                         .block(BlockActionProperty.builder().build())
                                         .build())
-                        .visibilityConfig(FirewallRules.counted("OriginFirewall"))
+                        .visibilityConfig(FirewallRules.metricsNamed("OriginFirewall"))
                         .rules(
                                 List.of(
                                         FirewallRules.rule(0, "FromOurDistribution", hasSecret)

@@ -45,7 +45,7 @@ public final class ViewerFirewall {
                                 DefaultActionProperty.builder()
                                         .allow(AllowActionProperty.builder().build())
                                         .build())
-                        .visibilityConfig(FirewallRules.counted("ViewerFirewall"))
+                        .visibilityConfig(FirewallRules.metricsNamed("ViewerFirewall"))
                         .rules(rules())
                         // The default of 16 KiB is shorter than many proposals. Larger bodies are
                         // limited by the gateway.

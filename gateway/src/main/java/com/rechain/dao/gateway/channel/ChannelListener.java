@@ -55,7 +55,7 @@ public final class ChannelListener {
     private void check() {
         Subscription subscription = current;
         if (subscription == null || subscription.isLost()) {
-            disconnected();
+            notifyDisconnected();
             if (subscription != null) {
                 subscription.end();
             }
@@ -74,7 +74,7 @@ public final class ChannelListener {
         }
     }
 
-    private void disconnected() {
+    private void notifyDisconnected() {
         subscribers.forEach(subscriber -> subscriber.setConnected(false));
     }
 
@@ -90,7 +90,7 @@ public final class ChannelListener {
         private final long begun = System.nanoTime();
         private long lastReceived;
         private boolean subscribed;
-        private boolean over;
+        private boolean closed;
         private @Nullable RedisConnection connection;
 
         void begin() {
@@ -100,7 +100,7 @@ public final class ChannelListener {
         }
 
         void end() {
-            over = true;
+            closed = true;
             if (connection != null) {
                 connection.close();
             }
@@ -108,14 +108,14 @@ public final class ChannelListener {
 
         boolean isLost() {
             long now = System.nanoTime();
-            return over
+            return closed
                     || subscribed && now - lastReceived > MAX_SILENCE_NANOS
                     || !subscribed && now - begun > MAX_ATTEMPT_NANOS;
         }
 
         private void listen(RedisConnection connected) {
             connection = connected;
-            if (over) {
+            if (closed) {
                 connected.close();
                 return;
             }
@@ -128,7 +128,7 @@ public final class ChannelListener {
         }
 
         private void receive(Response push) {
-            if (over || push.size() < 3) {
+            if (closed || push.size() < 3) {
                 return;
             }
             lastReceived = System.nanoTime();
@@ -158,9 +158,9 @@ public final class ChannelListener {
 
         private void fail(Object reason) {
             LOG.debugf("Lost the channels in Redis: %s. Will reconnect", reason);
-            over = true;
+            closed = true;
             if (this == current) {
-                disconnected();
+                notifyDisconnected();
             }
         }
     }

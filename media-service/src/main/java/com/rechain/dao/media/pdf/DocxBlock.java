@@ -23,44 +23,44 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
         List<List<String>> rows = block.rowsOrNone();
         String text = block.textOrNone();
         switch (block.type()) {
-            case CHAPTER, SECTION -> paragraph("Heading1", text);
-            case HEADING -> paragraph("Heading2", text);
-            case SUBHEADING -> quoted("Heading3", text);
-            case PARAGRAPH -> quoted("Normal", text);
-            case EMPHASIS -> paragraph("Result", text);
-            case LIST -> rows.forEach(row -> paragraph("ListBullet", String.join(" ", row)));
-            case FACTS, HASHES -> table("Facts", TableColumn.ofFacts(rows), List.of(), rows);
+            case CHAPTER, SECTION -> addParagraph("Heading1", text);
+            case HEADING -> addParagraph("Heading2", text);
+            case SUBHEADING -> addUserText("Heading3", text);
+            case PARAGRAPH -> addUserText("Normal", text);
+            case EMPHASIS -> addParagraph("Result", text);
+            case LIST -> rows.forEach(row -> addParagraph("ListBullet", String.join(" ", row)));
+            case FACTS, HASHES -> addTable("Facts", TableColumn.ofFacts(rows), List.of(), rows);
             case TABLE ->
-                    table(
+                    addTable(
                             "Figures",
                             TableColumn.ofTable(rows),
                             rows.isEmpty() ? List.of() : rows.getFirst(),
                             rows.stream().skip(1).toList());
             case PICTURE -> {
-                if (!picture(PictureBox.FIGURE, uploads, pictures)) {
-                    quoted("Normal", text);
+                if (!addPicture(PictureBox.FIGURE, uploads, pictures)) {
+                    addUserText("Normal", text);
                 }
             }
             case PROFILE -> {
-                quoted("Heading3", text);
-                picture(PictureBox.PORTRAIT, uploads, pictures);
+                addUserText("Heading3", text);
+                addPicture(PictureBox.PORTRAIT, uploads, pictures);
             }
-            case QR_CODE -> rows.forEach(row -> qrCode(row, pictures));
-            case SIGNATURES -> signatures(rows);
+            case QR_CODE -> rows.forEach(row -> addQrCode(row, pictures));
+            case SIGNATURES -> addSignatures(rows);
         }
     }
 
-    private DocxElement paragraph(String style, String text) {
-        return paragraph(body, style, text, isRightToLeft, keepsWithNext);
+    private DocxElement addParagraph(String style, String text) {
+        return addParagraph(body, style, text, isRightToLeft, keepsWithNext);
     }
 
     /** Adds user-written text in its own direction, which may differ from the document's. */
-    private void quoted(String style, String text) {
+    private void addUserText(String style, String text) {
         int rightward = Xhtml.rightwardLetters(text);
-        paragraph(body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
+        addParagraph(body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
     }
 
-    private DocxElement paragraph(
+    private DocxElement addParagraph(
             DocxElement parent, String style, String text, boolean isBidi, boolean keepsNext) {
         DocxElement paragraph = parent.add("w:p");
         DocxElement properties = paragraph.add("w:pPr");
@@ -73,55 +73,55 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     }
 
     /** Adds the picture; false if the block has none or the caller may not read it. */
-    private boolean picture(PictureBox box, Map<String, byte[]> uploads, DocxPictures pictures) {
+    private boolean addPicture(PictureBox box, Map<String, byte[]> uploads, DocxPictures pictures) {
         String key = block.picture();
         byte[] jpeg = key == null ? null : uploads.get(key);
         PictureBox size = key == null ? null : box.fit(key).orElse(null);
         if (key == null || jpeg == null || size == null) {
             return false;
         }
-        pictures.drawUpload(paragraph("Normal", ""), key, jpeg, size, block.textOrNone());
+        pictures.drawUpload(addParagraph("Normal", ""), key, jpeg, size, block.textOrNone());
         return true;
     }
 
-    private void qrCode(List<String> row, DocxPictures pictures) {
-        pictures.drawQrCode(paragraph("Normal", ""), row.getFirst(), row.getLast());
-        paragraph("Normal", row.getLast());
-        paragraph(body, "Code", row.getFirst(), false, keepsWithNext);
+    private void addQrCode(List<String> row, DocxPictures pictures) {
+        pictures.drawQrCode(addParagraph("Normal", ""), row.getFirst(), row.getLast());
+        addParagraph("Normal", row.getLast());
+        addParagraph(body, "Code", row.getFirst(), false, keepsWithNext);
     }
 
-    private void signatures(List<List<String>> lines) {
+    private void addSignatures(List<List<String>> lines) {
         if (!lines.isEmpty()) {
             DocxElement row =
-                    grid("Facts", Collections.nCopies(lines.size(), new TableColumn(1, false)))
+                    addEmptyTable("Facts", Collections.nCopies(lines.size(), new TableColumn(1, false)))
                             .add("w:tr");
             row.add("w:trPr").add("w:cantSplit");
             for (List<String> line : lines) {
                 DocxElement cell = row.add("w:tc");
                 for (int i = 0; i < line.size(); i++) {
-                    paragraph(
+                    addParagraph(
                             cell, i == 0 ? "Signature" : "Cell", line.get(i), isRightToLeft, false);
                 }
             }
-            paragraph("Gap", "");
+            addParagraph("Gap", "");
         }
     }
 
-    private void table(
+    private void addTable(
             String style, List<TableColumn> columns, List<String> head, List<List<String>> rows) {
         boolean hasHead = !head.stream().allMatch(String::isBlank);
         if (hasHead || !rows.isEmpty()) {
-            DocxElement table = grid(style, columns);
+            DocxElement table = addEmptyTable(style, columns);
             if (hasHead) {
-                row(table, columns, head, true);
+                addRow(table, columns, head, true);
             }
-            rows.forEach(cells -> row(table, columns, cells, false));
+            rows.forEach(cells -> addRow(table, columns, cells, false));
             // Word would join two tables that touch.
-            paragraph("Gap", "");
+            addParagraph("Gap", "");
         }
     }
 
-    private DocxElement grid(String style, List<TableColumn> columns) {
+    private DocxElement addEmptyTable(String style, List<TableColumn> columns) {
         DocxElement table = body.add("w:tbl");
         DocxElement properties = table.add("w:tblPr");
         properties.add("w:tblStyle", "w:val", style);
@@ -135,7 +135,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
         return table;
     }
 
-    private void row(
+    private void addRow(
             DocxElement table, List<TableColumn> columns, List<String> cells, boolean isHead) {
         DocxElement row = table.add("w:tr");
         DocxElement properties = row.add("w:trPr");
@@ -145,7 +145,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
             boolean isCode = block.type() == Type.HASHES && i > 0;
             String style =
                     (isHead ? "Head" : "") + (columns.get(i).hasAmounts() ? "Amount" : "Cell");
-            paragraph(
+            addParagraph(
                     row.add("w:tc"),
                     isCode ? "Code" : style,
                     TableColumn.cell(cells, i),

@@ -75,7 +75,7 @@ final class TextLayer {
             for (PDPage page : pdf.getPages()) {
                 inlineTagNumbers(pdf, page);
             }
-            for (COSStream table : letterTables(pdf)) {
+            for (COSStream table : toUnicodeTables(pdf)) {
                 rewrite(table);
             }
             ByteArrayOutputStream repaired = new ByteArrayOutputStream();
@@ -119,7 +119,7 @@ final class TextLayer {
         page.setContents(content);
     }
 
-    private static Set<COSStream> letterTables(PDDocument pdf) throws IOException {
+    private static Set<COSStream> toUnicodeTables(PDDocument pdf) throws IOException {
         Set<COSStream> tables = new HashSet<>();
         for (PDPage page : pdf.getPages()) {
             for (COSName font : page.getResources().getFontNames()) {

@@ -85,7 +85,7 @@ public class PartResource {
         UUID userId = caller.require().userId();
         Optional<PartialUpload> upload = partial.find(id, userId);
         if (upload.isPresent() && upload.get().hash() == null) {
-            return at(
+            return withOffset(
                     Response.fromResponse(
                             ProblemResponses.of(
                                     PlatformProblem.STATE_CONFLICT.with(
@@ -110,7 +110,7 @@ public class PartResource {
     public Response offset(@PathParam("id") UUID id) {
         return partial.find(id, caller.require().userId())
                 .map(upload ->
-                        at(
+                        withOffset(
                                 Response.noContent()
                                         .header(UploadHeaders.LENGTH, upload.length())
                                         .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE),
@@ -175,7 +175,7 @@ public class PartResource {
                 case PartOutcome.Continued(long end) ->
                         UploadHeaders.YES.equals(complete)
                                 ? complete(upload, end)
-                                : at(Response.noContent(), end, false);
+                                : withOffset(Response.noContent(), end, false);
                 case PartOutcome.Mismatch(long end) -> {
                     receiver.skip(body);
                     yield mismatch(end);
@@ -196,14 +196,14 @@ public class PartResource {
         Optional<Problem> refusal =
                 spaceId == null
                         ? Optional.empty()
-                        : access.refusesFilesOf(upload.accountId(), spaceId);
+                        : access.checkUpload(upload.accountId(), spaceId);
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
                         UploadResource.answer(metrics.measure(() -> partial.complete(upload))));
     }
 
     private static Response mismatch(long offset) {
-        return at(
+        return withOffset(
                 Response.fromResponse(
                         ProblemResponses.of(
                                 PlatformProblem.STATE_CONFLICT.with(
@@ -213,7 +213,7 @@ public class PartResource {
                 false);
     }
 
-    private static Response at(Response.ResponseBuilder response, long offset, boolean complete) {
+    private static Response withOffset(Response.ResponseBuilder response, long offset, boolean complete) {
         return response.header(UploadHeaders.OFFSET, offset)
                 .header(UploadHeaders.COMPLETE, complete ? UploadHeaders.YES : UploadHeaders.NO)
                 .build();

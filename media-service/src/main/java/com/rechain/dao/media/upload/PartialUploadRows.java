@@ -47,12 +47,12 @@ final class PartialUploadRows {
     }
 
     /** The incomplete uploads of a person, without the newest {@code kept} ones. */
-    static List<UUID> open(Connection connection, UUID accountId, int kept) throws SQLException {
+    static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept) throws SQLException {
         return Sql.of(OPEN).with(accountId, kept).list(connection, row -> Columns.id(row, 1));
     }
 
-    static List<UUID> old(Connection connection, Instant before, int most) throws SQLException {
-        return Sql.of(OLD).with(before, most).list(connection, row -> Columns.id(row, 1));
+    static List<UUID> findOlderThan(Connection connection, Instant before, int max) throws SQLException {
+        return Sql.of(OLD).with(before, max).list(connection, row -> Columns.id(row, 1));
     }
 
     static int complete(Connection connection, UUID id, String hash) throws SQLException {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class PartialUploads {
-    private static final int PART = 1024 * 1024;
+    private static final int PART_SIZE = 1024 * 1024;
     // The maximum of incomplete uploads per user. Older ones count as abandoned.
     static final int MAX_OPEN = 20;
     private static final int BATCH = 100;
@@ -61,7 +61,7 @@ public class PartialUploads {
         PartialUpload upload =
                 new PartialUpload(Ids.next(), accountId, spaceId, name, length, null);
         primary.call(connection -> PartialUploadRows.add(connection, upload, clock.instant()));
-        primary.call(connection -> PartialUploadRows.open(connection, accountId, MAX_OPEN))
+        primary.call(connection -> PartialUploadRows.findIncomplete(connection, accountId, MAX_OPEN))
                 .forEach(this::remove);
         return upload;
     }
@@ -103,20 +103,20 @@ public class PartialUploads {
      */
     private void deleteLateParts(PartialUpload upload) {
         boolean isOpen =
-                find(upload.id(), upload.accountId()).filter(now -> now.hash() == null).isPresent();
+                find(upload.id(), upload.accountId()).filter(current -> current.hash() == null).isPresent();
         if (!isOpen) {
             discarded.add(upload.id());
         }
     }
 
     private long receive(PartialUpload upload, long at, InputStream body) {
-        long most = Math.min(PART, upload.length() - at);
-        if (most == 0) {
+        long maxBytes = Math.min(PART_SIZE, upload.length() - at);
+        if (maxBytes == 0) {
             return 0;
         }
         try (TemporaryFile part = new TemporaryFile()) {
             try {
-                return receiver.receive(body, part.path(), most);
+                return receiver.receive(body, part.path(), maxBytes);
             } finally {
                 append(upload.id(), at, part.path());
             }
@@ -159,7 +159,7 @@ public class PartialUploads {
     public int removeOld() {
         List<UUID> old =
                 primary.call(connection ->
-                        PartialUploadRows.old(
+                        PartialUploadRows.findOlderThan(
                                 connection, clock.instant().minus(config.continueWithin()), BATCH));
         old.forEach(this::remove);
         return old.size();
@@ -167,7 +167,7 @@ public class PartialUploads {
 
     /** Removes all uploads of a user. Files from completed uploads stay. */
     public void removeAll(UUID accountId) {
-        primary.call(connection -> PartialUploadRows.open(connection, accountId, 0))
+        primary.call(connection -> PartialUploadRows.findIncomplete(connection, accountId, 0))
                 .forEach(discarded::add);
         primary.call(connection -> PartialUploadRows.removeAll(connection, accountId));
     }

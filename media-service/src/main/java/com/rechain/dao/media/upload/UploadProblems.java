@@ -72,7 +72,7 @@ final class UploadProblems {
     static Problem tooLarge() {
         return PlatformProblem.PAYLOAD_TOO_LARGE.with(
                 "A file can have %d MB. Send a smaller one."
-                        .formatted(BodyReceiver.LARGEST / (1024 * 1024)));
+                        .formatted(BodyReceiver.MAX_FILE_BYTES / (1024 * 1024)));
     }
 
     static Problem removed() {

@@ -137,13 +137,13 @@ public class UploadResource {
     }
 
     private static Optional<Problem> tooLarge(long length) {
-        return length > BodyReceiver.LARGEST
+        return length > BodyReceiver.MAX_FILE_BYTES
                 ? Optional.of(UploadProblems.tooLarge())
                 : Optional.empty();
     }
 
     private Optional<Problem> refusal(UUID userId, @Nullable UUID spaceId) {
-        return spaceId == null ? Optional.empty() : access.refusesFilesOf(userId, spaceId);
+        return spaceId == null ? Optional.empty() : access.checkUpload(userId, spaceId);
     }
 
     private static long size(@Nullable Long length) {
@@ -152,8 +152,8 @@ public class UploadResource {
 
     private Response receive(UUID userId, @Nullable UUID spaceId, String name, InputStream body) {
         try (TemporaryFile file = new TemporaryFile()) {
-            long length = receiver.receive(body, file.path(), BodyReceiver.LARGEST + 1);
-            if (length > BodyReceiver.LARGEST) {
+            long length = receiver.receive(body, file.path(), BodyReceiver.MAX_FILE_BYTES + 1);
+            if (length > BodyReceiver.MAX_FILE_BYTES) {
                 receiver.closeAfterAnswer();
                 return ProblemResponses.of(UploadProblems.tooLarge());
             }

@@ -88,8 +88,8 @@ class Uploads {
             return present(present.get());
         }
         Optional<Problem> refusal =
-                files.exceeded(received.uploaderId(), spaceId, received.length())
-                        .or(() -> infection(received));
+                files.checkQuotas(received.uploaderId(), spaceId, received.length())
+                        .or(() -> scanForViruses(received));
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
@@ -150,7 +150,7 @@ class Uploads {
         };
     }
 
-    private Optional<Problem> infection(Received received) {
+    private Optional<Problem> scanForViruses(Received received) {
         return switch (scanner.scan(received.path())) {
             case ScanResult.Clean _ -> Optional.empty();
             case ScanResult.Infected(String virus) -> {

@@ -5,13 +5,13 @@ import java.util.stream.IntStream;
 /** Masks the secret part of a chat's webhook URL (its path and query) in API responses. */
 public final class ChatAddress {
     private static final String MASK = "/***";
-    private static final int SHOWN = 4;
+    private static final int VISIBLE_CHARACTERS = 4;
 
     /** A shorter secret is masked completely. */
     private static final int LONG_SECRET = 40;
 
     /** A response counts as leaking the secret if it has this many of its characters in a row. */
-    private static final int QUOTE = 10;
+    private static final int MIN_QUOTE_LENGTH = 10;
 
     private ChatAddress() {}
 
@@ -21,7 +21,7 @@ public final class ChatAddress {
         String end =
                 secret.length() < LONG_SECRET
                         ? ""
-                        : secret.substring(secret.length() - SHOWN).replaceAll("[^\\w-]", "*");
+                        : secret.substring(secret.length() - VISIBLE_CHARACTERS).replaceAll("[^\\w-]", "*");
         return url.substring(0, url.length() - secret.length()) + MASK + end;
     }
 
@@ -32,7 +32,7 @@ public final class ChatAddress {
     /** Returns an attempt's detail, cut to the HTTP status if it quotes the URL's secret. */
     public static String withoutSecret(String detail, String url) {
         String secret = secret(url);
-        int length = Math.clamp(secret.length(), 2, QUOTE);
+        int length = Math.clamp(secret.length(), 2, MIN_QUOTE_LENGTH);
         boolean quotes =
                 IntStream.rangeClosed(0, secret.length() - length)
                         .anyMatch(from -> detail.contains(secret.substring(from, from + length)));

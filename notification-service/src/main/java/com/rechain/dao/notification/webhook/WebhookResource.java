@@ -123,7 +123,7 @@ public class WebhookResource {
                 .orElseGet(() ->
                         webhooks.find(spaceId, webhookId)
                                 .map(WebhookResource::ok)
-                                .orElseGet(() -> unknown(webhookId)));
+                                .orElseGet(() -> notFound(webhookId)));
     }
 
     @PUT
@@ -166,7 +166,7 @@ public class WebhookResource {
                 .orElseGet(() ->
                         webhooks.remove(spaceId, webhookId)
                                 ? Response.noContent().build()
-                                : unknown(webhookId));
+                                : notFound(webhookId));
     }
 
     private Optional<Response> refusal(UUID spaceId) {
@@ -186,7 +186,7 @@ public class WebhookResource {
     private static Response changed(WebhookOutcome outcome) {
         return switch (outcome) {
             case WebhookOutcome.Stored(WebhookView webhook) -> ok(webhook);
-            case WebhookOutcome.NoSuchWebhook(UUID id) -> unknown(id);
+            case WebhookOutcome.NoSuchWebhook(UUID id) -> notFound(id);
             case WebhookOutcome.Stale _ -> ProblemResponses.of(EntityTag.stale());
             case WebhookOutcome.Malformed(FieldError error) ->
                     ProblemResponses.of(PlatformProblem.malformed(error));
@@ -209,7 +209,7 @@ public class WebhookResource {
                 .build();
     }
 
-    private static Response unknown(UUID webhookId) {
+    private static Response notFound(UUID webhookId) {
         return ProblemResponses.of(
                 PlatformProblem.NOT_FOUND.with("The space has no webhook " + webhookId + "."));
     }

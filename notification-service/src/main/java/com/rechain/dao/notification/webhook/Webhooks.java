@@ -46,7 +46,7 @@ public class Webhooks {
     WebhookOutcome add(UUID spaceId, UUID userId, SpaceWebhookRequest request) {
         WebhookView defaults = defaults(spaceId, userId);
         Optional<FieldError> error =
-                request.error(this::isPlain).or(() -> request.chatError(defaults));
+                request.error(this::allowsPlainHttp).or(() -> request.chatError(defaults));
         if (error.isPresent()) {
             return new WebhookOutcome.Malformed(error.get());
         }
@@ -61,12 +61,12 @@ public class Webhooks {
             WebhookRows.add(connection, webhook, request.newChatUrl(defaults));
             return webhook;
         });
-        return stored(webhook);
+        return announceStored(webhook);
     }
 
     @Transactional
     WebhookOutcome change(UUID spaceId, UUID id, String ifMatch, SpaceWebhookRequest request) {
-        Optional<FieldError> error = request.error(this::isPlain);
+        Optional<FieldError> error = request.error(this::allowsPlainHttp);
         if (error.isPresent()) {
             return new WebhookOutcome.Malformed(error.get());
         }
@@ -85,7 +85,7 @@ public class Webhooks {
         WebhookView wanted = request.applyTo(before, before.version() + 1);
         return primary.call(connection ->
                 WebhookRows.change(connection, wanted, request.newChatUrl(before)))
-                ? stored(wanted)
+                ? announceStored(wanted)
                 : new WebhookOutcome.Stale();
     }
 
@@ -113,7 +113,7 @@ public class Webhooks {
         return primary.call(connection -> WebhookRows.remove(connection, spaceId, id));
     }
 
-    private WebhookOutcome stored(WebhookView webhook) {
+    private WebhookOutcome announceStored(WebhookView webhook) {
         if (webhook.format().isChat() && webhook.active()) {
             savedChats.fire(new ChatSaved(webhook.spaceId(), webhook.id()));
         }
@@ -136,7 +136,7 @@ public class Webhooks {
                 now);
     }
 
-    private boolean isPlain(String host) {
+    private boolean allowsPlainHttp(String host) {
         return config.plainHosts().orElse(Set.of()).contains(host);
     }
 }

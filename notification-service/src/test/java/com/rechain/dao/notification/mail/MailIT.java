@@ -39,12 +39,12 @@ class MailIT {
     @BeforeEach
     void aSpace() {
         events.spaces().spaceCreated(space, owner, "Hafen & <i>Co");
-        users.people().reach(owner, "de", "Olga");
+        users.people().addContact(owner, "de", "Olga");
     }
 
     @Test
     void aMailIsInTheReadersLanguageAndEscapesWhatPeopleWrote() {
-        String address = users.people().reach(ada, "de", "Ada");
+        String address = users.people().addContact(ada, "de", "Ada");
 
         events.spaces().invited(space, ada, owner, "Komm <b>an Bord");
 
@@ -59,7 +59,7 @@ class MailIT {
 
     @Test
     void aMailHasTheNameAndTheColourOfThePlatform() {
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
         UUID open = UUID.randomUUID();
         users.links().link(open, "OPEN");
 
@@ -77,7 +77,7 @@ class MailIT {
         UUID open = UUID.randomUUID();
         users.links().link(answered, "REVOKED");
         users.links().link(open, "OPEN");
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
 
         events.spaces().invited(space, ada, owner, "Answered", answered);
         events.spaces().invited(space, ada, owner, "Come aboard", open);
@@ -89,7 +89,7 @@ class MailIT {
 
     @Test
     void whoIsRefusedReadsItInAMail() {
-        String address = users.people().reach(ada, "de", "Ada");
+        String address = users.people().addContact(ada, "de", "Ada");
 
         users.people().standing(ada, Map.of());
         events.spaces().refused(space, ada, owner);
@@ -100,7 +100,7 @@ class MailIT {
 
     @Test
     void arabicIsWrittenFromRightToLeft() {
-        String address = users.people().reach(ada, "ar-EG", "Ada");
+        String address = users.people().addContact(ada, "ar-EG", "Ada");
 
         events.spaces().invited(space, ada, owner, "");
 
@@ -111,7 +111,7 @@ class MailIT {
 
     @Test
     void oneClickUnsubscribesFromSuchMailsAndFromNothingElse() {
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
         events.spaces().invited(space, ada, owner, "First");
         Mail mail = onlyMailTo(address);
         assertThat(mail.getHeaders().get("List-Unsubscribe-Post"))
@@ -154,7 +154,7 @@ class MailIT {
 
     @Test
     void thePageCanEndAllNotificationMails() {
-        String address = users.people().reach(ada, "fr", "Ada");
+        String address = users.people().addContact(ada, "fr", "Ada");
         events.spaces().invited(space, ada, owner, "Bonjour");
         String url = onlyMailTo(address).getHeaders().get("List-Unsubscribe").getFirst();
         String path = url.replace("<https://dao.example", "").replace(">", "");
@@ -234,7 +234,7 @@ class MailIT {
 
     @Test
     void everyMailAboutASpaceLeadsToAPage() {
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
         SentMails sent = new SentMails(mailbox);
 
         events.spaces().invited(space, ada, owner, "");
@@ -254,8 +254,8 @@ class MailIT {
 
     @Test
     void withoutAConfirmedAddressThereIsNoMail() {
-        users.people().withoutAddress(ada);
-        String address = users.people().reach(owner, "en", "Olga");
+        users.people().addWithoutAddress(ada);
+        String address = users.people().addContact(owner, "en", "Olga");
 
         events.spaces().invited(space, ada, owner, "Come aboard");
         events.spaces().invited(space, owner, ada, "And you");

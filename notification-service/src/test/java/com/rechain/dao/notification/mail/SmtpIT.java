@@ -45,7 +45,7 @@ class SmtpIT {
 
     @Test
     void aMailHasTextAndHtmlAndCanBeUnsubscribed() throws MessagingException, IOException {
-        String address = users.people().reach(ada, "fr", "Zoé");
+        String address = users.people().addContact(ada, "fr", "Zoé");
 
         events.spaces().invited(space, ada, owner, "Bienvenue à bord");
 
@@ -74,7 +74,7 @@ class SmtpIT {
     void theNameOfASpaceStaysTextInTheHeaders(String name) throws MessagingException {
         UUID other = UUID.randomUUID();
         events.spaces().spaceCreated(other, owner, name);
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
 
         events.spaces().invited(other, ada, owner, "");
 
@@ -92,7 +92,7 @@ class SmtpIT {
         UUID toAddress = UUID.randomUUID();
         users.links().link(toAccount, "OPEN");
         users.links().link(toAddress, "OPEN");
-        users.people().reach(ada, "en", "Ada");
+        users.people().addContact(ada, "en", "Ada");
         smtp.stop();
         try {
             events.spaces().invited(space, ada, owner, "Come aboard", toAccount);
@@ -114,7 +114,7 @@ class SmtpIT {
 
     @Test
     void aMailWaitsUntilTheServerIsBackAndArrivesOnce() {
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
         smtp.stop();
         try {
             events.spaces().invited(space, ada, owner, "Come aboard");

@@ -65,10 +65,10 @@ class VoteMailIT {
     @Test
     void thoseWhoGetAPersonalLinkAreWarnedAndOthersGetThePlainOne() {
         UUID ben = space.aMember(1);
-        String adas = users.people().reach(ada, "en", "Ada");
-        String bens = users.people().reach(ben, "en", "Ben");
-        users.people().withoutTimeZone(ben);
-        users.links().ballotLinks(id, 200);
+        String adas = users.people().addContact(ada, "en", "Ada");
+        String bens = users.people().addContact(ben, "en", "Ben");
+        users.people().removeTimeZone(ben);
+        users.links().setBallotLinksStatus(id, 200);
         users.links().withoutBallotLink(ben);
 
         open(id, "A new roof", List.of(ada, ben));
@@ -93,7 +93,7 @@ class VoteMailIT {
     @ParameterizedTest
     @CsvSource({"en, '1,250.5', Guardian", "de, '1.250,5', Wächter", "ar, '1,250.5', حارس"})
     void aChangeOfWeightOrRoleIsMailedWithALinkToTheLog(String locale, String before, String role) {
-        String address = users.people().reach(ada, locale, "Ada");
+        String address = users.people().addContact(ada, locale, "Ada");
 
         events.spaces().changed(space.id(), ada, author, "MEMBER", "7700");
         assertThat(sent.await(address, "77").getText()).contains(before, "/log?show=mine\n");
@@ -104,13 +104,13 @@ class VoteMailIT {
 
     @Test
     void theMailWaitsWhileItsLinkCannotBeMade() {
-        String address = users.people().reach(ada, "en", "Ada");
-        users.links().ballotLinks(id, 503);
+        String address = users.people().addContact(ada, "en", "Ada");
+        users.links().setBallotLinksStatus(id, 503);
 
         open(id, "A new roof", List.of(ada));
         await().atMost(LIMIT).until(() -> users.links().ballotLinkCalls(id).size() >= 2);
         assertThat(mailbox.getMailsSentTo(address)).isEmpty();
-        users.links().ballotLinks(id, 200);
+        users.links().setBallotLinksStatus(id, 200);
 
         assertThat(sent.await(address, "Vote now").getText()).contains(personalLink(id));
     }
@@ -118,7 +118,7 @@ class VoteMailIT {
     @ParameterizedTest
     @CsvSource({"en, Result of, '577.33'", "de, Ergebnis von, '577,33'", "ar, نتيجة, '577.33'"})
     void theResultNamesTheWinnersAndTheNumbers(String locale, String subject, String score) {
-        String address = users.people().reach(ada, locale, "Ada");
+        String address = users.people().addContact(ada, locale, "Ada");
         voting.answer(id, "result", ELECTION);
         open(id, "The board of 2027", List.of());
 
@@ -138,12 +138,12 @@ class VoteMailIT {
     })
     void aBallotThatWasCastByLinkIsConfirmedWhateverTheVoterHasChosen(
             String locale, String subject, String time) {
-        String address = users.people().reach(ada, locale, "Ada");
-        users.people().withoutTimeZone(ada);
+        String address = users.people().addContact(ada, locale, "Ada");
+        users.people().removeTimeZone(ada);
         new Inbox(ada).wantsMail("NEVER", NotificationKind.values());
         open(id, "A new roof", List.of(ada));
 
-        users.links().ballotLinks(id, 200);
+        users.links().setBallotLinksStatus(id, 200);
         events.proposals().votedByLink(id, space.id(), ada, Instant.parse("2026-12-24T10:12:00Z"));
 
         Mail mail = SentMails.saved("ballot-" + locale, sent.await(address, subject));
@@ -154,10 +154,10 @@ class VoteMailIT {
 
     @Test
     void theSubjectOfASummarySaysWhatIsInIt() {
-        String address = users.people().reach(ada, "en", "Ada");
+        String address = users.people().addContact(ada, "en", "Ada");
         UUID roof = UUID.randomUUID();
         voting.answer(id, "result", ELECTION);
-        users.links().ballotLinks(roof, 200);
+        users.links().setBallotLinksStatus(roof, 200);
         new Inbox(ada).wantsMail("DAILY", NotificationKind.values());
         events.spaces().delegated(space.id(), author, List.of(ada));
         open(id, "The new board", List.of());

@@ -159,24 +159,24 @@ public final class Bench implements PerfCommand {
         Duration warmUp = Duration.ofSeconds(warmUpSeconds);
         try (Trial trial =
                 new Trial(root, row.declaration(), rounds, warmUp, observer(folder, name))) {
-            boolean whole = measure(row, trial);
+            boolean succeeded = measure(row, trial);
             results.add(trial.result());
-            return whole;
+            return succeeded;
         }
     }
 
     private static boolean measure(Benchmark row, Trial trial) {
         try {
             row.measure(trial);
-            trial.figures().missing("the row did not measure it");
+            trial.figures().markMissing("the row did not measure it");
             return true;
         } catch (MissingToolException e) {
             System.out.println("  not measured: " + e.sentence());
-            trial.figures().missing(e.sentence());
+            trial.figures().markMissing(e.sentence());
             return true;
         } catch (Exception e) {
             System.err.println("  failed: " + e);
-            trial.figures().missing("the row failed: " + e.getMessage());
+            trial.figures().markMissing("the row failed: " + e.getMessage());
             return false;
         }
     }

@@ -73,7 +73,7 @@ public final class CapacityCommand implements PerfCommand {
     @Override
     public int run(Path root) throws Exception {
         if (measure) {
-            ServiceDemands demands = DemandMeasurement.on(root);
+            ServiceDemands demands = DemandMeasurement.measureOnNewPlatform(root);
             demands.write(root.resolve(ServiceDemands.FILE));
             System.out.println(PlanText.of(demands));
             return 0;
@@ -119,7 +119,7 @@ public final class CapacityCommand implements PerfCommand {
             throw new UsageException("This machine has too few processors for two instances.");
         }
         try (TemporaryPlatform platform = WorkloadSetup.platform(root)) {
-            Workload workload = WorkloadSetup.at(platform.gateway());
+            Workload workload = WorkloadSetup.create(platform.gateway());
             System.out.println("One instance");
             ThroughputKnee one = ThroughputKnee.of(platform, workload, 1);
             double predicted = 2 * one.perSecond();
@@ -139,12 +139,12 @@ public final class CapacityCommand implements PerfCommand {
                     two.perSecond(),
                     100 * error,
                     100 * ALLOWED_ERROR);
-            System.out.println(law(one));
+            System.out.println(describeScalabilityLaw(one));
             return error <= ALLOWED_ERROR ? 0 : 1;
         }
     }
 
-    private static String law(ThroughputKnee knee) {
+    private static String describeScalabilityLaw(ThroughputKnee knee) {
         if (knee.points().size() < ScalabilityLaw.MIN_POINTS) {
             return "Too few steps below the knee to fit a scalability law.";
         }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 record CapacityPlan(long users, double perSecond, List<Station> stations, double responseMillis) {
     /** The highest planned CPU utilisation: the target in {@code perf/scenarios.yaml}. */
-    static final double TARGET = 0.7;
+    static final double TARGET_UTILISATION = 0.7;
 
     private static final double MICROS = 1e6;
 
@@ -27,7 +27,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
     private static final double WATCHING = 0.2;
 
     /** The default of {@code DAO_STREAMS_MAX}. */
-    private static final int STREAMS_OF_A_POD = 5_000;
+    private static final int STREAMS_PER_POD = 5_000;
 
     /**
      * One kind of process.
@@ -58,7 +58,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
 
     /** The plan for people with a browser. Its throughput is in pages per second. */
     static CapacityPlan of(VisitCost cost, long people, int databaseCores) {
-        int forStreams = (int) Math.ceil(people * WATCHING / (STREAMS_OF_A_POD * TARGET));
+        int forStreams = (int) Math.ceil(people * WATCHING / (STREAMS_PER_POD * TARGET_UTILISATION));
         return of(
                 people,
                 (double) people / VisitCost.PAUSE.toSeconds(),
@@ -72,14 +72,14 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                         forStreams));
     }
 
-    /** @param fewest the minimum instances of each service, regardless of its CPU use */
+    /** @param minInstances the minimum instances of each service, regardless of its CPU use */
     private static CapacityPlan of(
             long users,
             double perSecond,
             Map<String, Double> cpuMicros,
             Map<String, Double> held,
             int databaseCores,
-            Map<String, Integer> fewest) {
+            Map<String, Integer> minInstances) {
         List<Station> stations = new ArrayList<>();
         double response = 0;
         for (Map.Entry<String, Double> demand : cpuMicros.entrySet()) {
@@ -89,7 +89,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                             perSecond * demand.getValue() / MICROS,
                             perSecond * held.getOrDefault(demand.getKey(), 0.0) / 1e3,
                             databaseCores,
-                            fewest.getOrDefault(demand.getKey(), 1));
+                            minInstances.getOrDefault(demand.getKey(), 1));
             stations.add(station);
             double wait = new ErlangC(station.processors(), station.cores()).meanWait();
             response += demand.getValue() / 1e3 * (1 + wait);
@@ -104,7 +104,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
 
     /** How many users a server can serve at the target utilisation. */
     long usersUntil(Station server) {
-        return Math.round(users * TARGET / Math.max(1e-9, server.utilisation()));
+        return Math.round(users * TARGET_UTILISATION / Math.max(1e-9, server.utilisation()));
     }
 
     /** The busiest server that cannot be scaled out like a service. */
@@ -147,14 +147,14 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
     }
 
     private static Station station(
-            String name, double cores, double busy, int databaseCores, int fewest) {
+            String name, double cores, double busy, int databaseCores, int minInstances) {
         if (!ServiceName.texts().contains(name)) {
             boolean isDatabase = name.equals("primary") || name.equals("replica");
             // Redis uses one core only; the broker gets one here.
             return new Station(name, cores, 1, isDatabase ? databaseCores : 1, 0);
         }
-        int instances = Math.max(fewest, (int) Math.ceil(cores / TARGET));
-        int connections = name.equals("gateway") ? 0 : pool(busy / instances);
+        int instances = Math.max(minInstances, (int) Math.ceil(cores / TARGET_UTILISATION));
+        int connections = name.equals("gateway") ? 0 : poolSize(busy / instances);
         return new Station(name, cores, instances, instances, connections);
     }
 
@@ -162,7 +162,7 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
      * The pool size: the mean of busy connections plus three standard deviations, since their
      * number is nearly Poisson (square-root staffing, Halfin and Whitt 1981).
      */
-    private static int pool(double busy) {
+    private static int poolSize(double busy) {
         return Math.max(2, (int) Math.ceil(busy + 3 * Math.sqrt(busy)));
     }
 }

@@ -21,9 +21,9 @@ record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
     private static final Duration IDLE = Duration.ofSeconds(5);
     private static final double MIXED_RATE = 200;
 
-    static ServiceDemands on(Path root) throws Exception {
+    static ServiceDemands measureOnNewPlatform(Path root) throws Exception {
         try (TemporaryPlatform platform = WorkloadSetup.platform(root)) {
-            return new DemandMeasurement(platform, WorkloadSetup.at(platform.gateway())).measure();
+            return new DemandMeasurement(platform, WorkloadSetup.create(platform.gateway())).measure();
         }
     }
 
@@ -31,7 +31,7 @@ record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
         Map<String, Map<String, Double>> cpu = new TreeMap<>();
         Map<String, Map<String, Double>> held = new TreeMap<>();
         Map<String, Double> resident = new TreeMap<>();
-        OpenLoop.once(platform.gateway(), MIXED_RATE, WARM_UP, workload::request);
+        OpenLoop.runOnce(platform.gateway(), MIXED_RATE, WARM_UP, workload::request);
         ObservationWindow idle =
                 Observer.during(
                         platform, platform.folder("demands/idle"), () -> Thread.sleep(IDLE));
@@ -62,11 +62,11 @@ record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
 
     private ObservationWindow watch(RequestKind kind) throws Exception {
         Path folder = platform.folder("demands").resolve(kind.text());
-        OpenLoop.once(platform.gateway(), rate(kind), WARM_UP.dividedBy(2), request(kind));
+        OpenLoop.runOnce(platform.gateway(), rate(kind), WARM_UP.dividedBy(2), request(kind));
         return Observer.during(
                 platform,
                 folder,
-                () -> OpenLoop.once(platform.gateway(), rate(kind), MEASURED, request(kind)));
+                () -> OpenLoop.runOnce(platform.gateway(), rate(kind), MEASURED, request(kind)));
     }
 
     /** Sign-ins get a low rate: a password check takes 25 ms, far longer than other requests. */

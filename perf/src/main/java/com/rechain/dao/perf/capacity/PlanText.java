@@ -38,7 +38,7 @@ final class PlanText {
                 text,
                 "Next bottleneck: %s, at the target of %.0f %% with %,d users",
                 plan.nextBottleneck().name(),
-                100 * CapacityPlan.TARGET,
+                100 * CapacityPlan.TARGET_UTILISATION,
                 plan.usersUntilNextBottleneck());
         return text.toString();
     }

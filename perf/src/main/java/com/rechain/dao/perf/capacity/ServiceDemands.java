@@ -39,17 +39,17 @@ record ServiceDemands(
 
     /** CPU time of an average request of the mix, by process, in microseconds. */
     Map<String, Double> cpuMicros(RequestMix mix) {
-        return weighed(cpuMicros, mix);
+        return weightedAverage(cpuMicros, mix);
     }
 
     /**
      * Time that an average request of the mix keeps a connection busy, by service, in milliseconds.
      */
     Map<String, Double> heldMillis(RequestMix mix) {
-        return weighed(heldMillis, mix);
+        return weightedAverage(heldMillis, mix);
     }
 
-    private static Map<String, Double> weighed(
+    private static Map<String, Double> weightedAverage(
             Map<String, Map<String, Double>> byKind, RequestMix mix) {
         Map<String, Double> sum = new TreeMap<>();
         mix.shares()

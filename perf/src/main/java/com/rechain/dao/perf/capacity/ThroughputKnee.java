@@ -33,7 +33,7 @@ record ThroughputKnee(
     private static final Duration STEP = Duration.ofSeconds(4);
     private static final double WARM_RATE = 200;
     private static final double LATE_MILLIS = 500;
-    private static final double FIRST = 0.55;
+    private static final double START_FRACTION = 0.55;
     private static final double GROWTH = 1.12;
     private static final int MAX_STEPS = 25;
 
@@ -41,14 +41,14 @@ record ThroughputKnee(
             throws Exception {
         platform.restart(plain -> settings(plain, instances));
         warmUp(platform, workload);
-        double micros = demand(platform, workload, instances);
+        double micros = measureDemand(platform, workload, instances);
         List<CpuQuota> quotas = new ArrayList<>();
         try {
             for (long pid : platform.pids(ServiceName.VOTING_SERVICE)) {
-                quotas.add(CpuQuota.of(CORES).with(pid));
+                quotas.add(CpuQuota.create(CORES).addProcess(pid));
             }
-            double around = instances * CORES * 1e6 / micros;
-            return climb(rate -> load(platform, workload, rate, STEP), micros, around);
+            double estimate = instances * CORES * 1e6 / micros;
+            return climb(rate -> load(platform, workload, rate, STEP), micros, estimate);
         } finally {
             for (CpuQuota quota : quotas) {
                 quota.close();
@@ -73,7 +73,7 @@ record ThroughputKnee(
     }
 
     /** CPU time for a request, measured before the quota applies. */
-    private static double demand(TemporaryPlatform platform, Workload workload, int instances)
+    private static double measureDemand(TemporaryPlatform platform, Workload workload, int instances)
             throws Exception {
         Path folder = platform.folder("knee-%d-%d".formatted(instances, System.nanoTime()));
         ObservationWindow window =
@@ -88,15 +88,15 @@ record ThroughputKnee(
     }
 
     /**
-     * Raises the rate from well below {@code around} until a rate fails twice in a row. A single
+     * Raises the rate from well below {@code estimate} until a rate fails twice in a row. A single
      * failure may be a pause of the machine.
      *
      * @throws IllegalStateException when no rate fails
      */
-    static ThroughputKnee climb(DoubleFunction<LoadResult> load, double micros, double around) {
+    static ThroughputKnee climb(DoubleFunction<LoadResult> load, double micros, double estimate) {
         double knee = 0;
         List<ScalabilityLaw.Point> points = new ArrayList<>();
-        double rate = FIRST * around;
+        double rate = START_FRACTION * estimate;
         for (int step = 0; step < MAX_STEPS; step++, rate *= GROWTH) {
             LoadResult result = print(rate, load.apply(rate));
             if (isLate(result)) {
@@ -133,6 +133,6 @@ record ThroughputKnee(
 
     private static LoadResult load(
             TemporaryPlatform platform, Workload workload, double rate, Duration time) {
-        return OpenLoop.once(platform.gateway(), rate, time, workload::myBallots);
+        return OpenLoop.runOnce(platform.gateway(), rate, time, workload::myBallots);
     }
 }

@@ -49,6 +49,6 @@ public record VisitCost(
      */
     long threshold(String service) {
         double micros = cpuMicros.getOrDefault(service, 0.0) / requests.getOrDefault(service, 0.0);
-        return (long) (CapacityPlan.TARGET * 1e6 / micros / 10) * 10;
+        return (long) (CapacityPlan.TARGET_UTILISATION * 1e6 / micros / 10) * 10;
     }
 }

@@ -27,7 +27,7 @@ import java.util.List;
  */
 record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
     private static final Duration SETTLING = Duration.ofMinutes(3);
-    private static final String TOLD =
+    private static final String NOTIFIED_ONCE =
             """
             SELECT COUNT(*) > 0 AND COUNT(*) = COUNT(DISTINCT account_id) FROM notifications.notification
             WHERE kind = 'RESULT' AND proposal_id = UNHEX(REPLACE(?, '-', ''))\
@@ -52,7 +52,7 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
         }
     }
 
-    Verdict of(Round round) throws SQLException, IOException, InterruptedException {
+    Verdict check(Round round) throws SQLException, IOException, InterruptedException {
         List<String> problems = new ArrayList<>(round.voters().problems());
         if (round.recovery().isEmpty()) {
             problems.add("requests still failed when the vote closed");
@@ -61,7 +61,7 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
         Duration limit = Duration.between(Instant.now(), round.endsAt());
         if (!Await.until(
                 limit.isNegative() ? SETTLING : limit.plus(SETTLING),
-                () -> testbed.holds(TOLD, proposal) && testbed.holds(LOGGED))) {
+                () -> testbed.holds(NOTIFIED_ONCE, proposal) && testbed.holds(LOGGED))) {
             problems.add("the result was not logged, or not told once to each member");
         }
         if (plantsLoss) {
@@ -73,7 +73,7 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
                             proposal,
                             round.voters().intents(),
                             new DatabaseLedger(primary),
-                            events.sinceThen(primary));
+                            events.awaitAllEvents(primary));
             problems.addAll(findings.all().mismatches());
             problems.addAll(verify(round));
             return new Verdict(round, findings, problems);

@@ -86,21 +86,21 @@ public final class ChaosCommand implements PerfCommand {
         System.out.printf("Seed %d. Starting a platform.%n", seed);
         try (Testbed testbed = Testbed.start(root)) {
             EventLog events = EventLog.fromNow(testbed.platform().kafka());
-            List<Round> rounds = rounds(testbed);
+            List<Round> rounds = runRounds(testbed);
             System.out.println("Waiting for the results.");
             Audit audit = new Audit(testbed, events, plantsLoss);
             List<Audit.Verdict> verdicts = new ArrayList<>();
             for (Round round : rounds) {
-                verdicts.add(audit.of(round));
+                verdicts.add(audit.check(round));
             }
             return report(verdicts);
         }
     }
 
-    private List<Round> rounds(Testbed testbed) throws Exception {
+    private List<Round> runRounds(Testbed testbed) throws Exception {
         Space space =
                 Space.create(testbed.platform().anonymous().withAttempts(30), "chaos", "Chaos");
-        List<SignedIn> members = space.members(VOTERS);
+        List<SignedIn> members = space.registerMembers(VOTERS);
         Round.Plan plan = new Round.Plan(seed, Duration.ofSeconds(seconds), rate);
         List<Round> rounds = new ArrayList<>();
         for (Fault fault : faults()) {

@@ -53,7 +53,7 @@ enum Fault {
     }
 
     /** How long the vote stays open after the fault, to allow for restarts on a slow machine. */
-    Duration patience() {
+    Duration recoveryAllowance() {
         return Duration.ofSeconds(patience);
     }
 
@@ -69,29 +69,29 @@ enum Fault {
     }
 
     /** Injects the fault for {@code length}, and returns when all servers answer again. */
-    void strike(Testbed testbed, Duration length, SplittableRandom random) throws Exception {
+    void inject(Testbed testbed, Duration length, SplittableRandom random) throws Exception {
         BackingServices backing = testbed.platform().backing();
         BackingServer primary = testbed.primary().server();
         switch (this) {
-            case PRIMARY_KILLED -> last(length, ServerFaults.killed(primary));
-            case REPLICA_LAGGING -> last(length, DatabaseFaults.stopped(backing.replica()));
-            case REPLICA_KILLED -> last(length, ServerFaults.killed(backing.replica().server()));
+            case PRIMARY_KILLED -> undoAfter(length, ServerFaults.kill(primary));
+            case REPLICA_LAGGING -> undoAfter(length, DatabaseFaults.stopReplication(backing.replica()));
+            case REPLICA_KILLED -> undoAfter(length, ServerFaults.kill(backing.replica().server()));
             case REDIS_KILLED -> hangAndKill(backing.redis(), length);
-            case KAFKA_KILLED -> last(length, ServerFaults.killed(backing.kafka()));
+            case KAFKA_KILLED -> undoAfter(length, ServerFaults.kill(backing.kafka()));
             case VOTING_KILLED ->
-                    last(length, ServerFaults.killed(testbed.votingService(random.nextInt(2))));
-            case PRIMARY_UNREACHABLE -> last(length, ServerFaults.partitioned(testbed.toPrimary()));
+                    undoAfter(length, ServerFaults.kill(testbed.votingService(random.nextInt(2))));
+            case PRIMARY_UNREACHABLE -> undoAfter(length, ServerFaults.partition(testbed.toPrimary()));
             case TWO_SEQUENCERS -> confuseSequencers(testbed, length, random);
-            case DISK_FULL -> last(length, SmallDisk.filled(primary, testbed.primaryData()));
+            case DISK_FULL -> undoAfter(length, SmallDisk.fill(primary, testbed.primaryData()));
             case EVENTS_REPEATED -> redeliver(testbed, length, random);
             case PRIMARY_LOST -> {
-                last(length, DatabaseFaults.lost(testbed.primary(), backing.replica()));
+                undoAfter(length, DatabaseFaults.losePrimary(testbed.primary(), backing.replica()));
                 testbed.switchTo(backing.replica());
             }
         }
     }
 
-    private static void last(Duration length, AutoCloseable fault) throws Exception {
+    private static void undoAfter(Duration length, AutoCloseable fault) throws Exception {
         Thread.sleep(length);
         fault.close();
     }
@@ -99,7 +99,7 @@ enum Fault {
     private static void hangAndKill(BackingServer server, Duration length) throws Exception {
         server.pause();
         Thread.sleep(length.dividedBy(2));
-        last(length.dividedBy(2), ServerFaults.killed(server));
+        undoAfter(length.dividedBy(2), ServerFaults.kill(server));
     }
 
     /** Duplicates all events, kills the consumers midway, and repeats them after the restart. */
@@ -107,9 +107,9 @@ enum Fault {
             throws Exception {
         RepeatedEvents.send(testbed.platform().kafka());
         Thread.sleep(random.nextInt(200));
-        last(
+        undoAfter(
                 length,
-                ServerFaults.killed(
+                ServerFaults.kill(
                         testbed.platform().instance(ServiceName.PROPOSAL_SERVICE).server(),
                         testbed.platform().instance(ServiceName.NOTIFICATION_SERVICE).server()));
         RepeatedEvents.send(testbed.platform().kafka());
@@ -123,7 +123,7 @@ enum Fault {
             throws Exception {
         Instant end = Instant.now().plus(length);
         while (Instant.now().isBefore(end)) {
-            try (AutoCloseable _ = ServerFaults.frozen(testbed.votingService(random.nextInt(2)))) {
+            try (AutoCloseable _ = ServerFaults.freeze(testbed.votingService(random.nextInt(2)))) {
                 endLease(testbed, 5, random);
             }
             endLease(testbed, 20, random);

@@ -40,7 +40,7 @@ record Round(
                             .truncatedTo(ChronoUnit.SECONDS)
                             .plus(WARM_UP)
                             .plus(plan.length())
-                            .plus(fault.patience());
+                            .plus(fault.recoveryAllowance());
             Map<String, Object> draft = space.draft("A vote under " + fault);
             draft.put("endsAt", endsAt.toString());
             UUID proposal = space.openProposals(1, _ -> space.owner(), _ -> draft).getFirst();
@@ -51,7 +51,7 @@ record Round(
                         anonymous.withAttempts(30).get("/log/checkpoint").orFail().body();
                 Thread.sleep(random.nextInt(1_000));
                 voters.countErrorsFromNow();
-                fault.strike(testbed, plan.length(), random.split());
+                fault.inject(testbed, plan.length(), random.split());
                 Optional<Duration> recovery = voters.awaitCalm(endsAt);
                 return new Round(fault, proposal, endsAt, voters, checkpoint, recovery);
             }

@@ -38,7 +38,7 @@ final class Voters implements AutoCloseable {
     private final Queue<String> problems = new ConcurrentLinkedQueue<>();
     private final AtomicInteger operations = new AtomicInteger();
     private final AtomicInteger errors = new AtomicInteger();
-    private final AtomicInteger sinceError = new AtomicInteger();
+    private final AtomicInteger ballotsSinceError = new AtomicInteger();
     private volatile Instant lastError = Instant.MIN;
     private volatile boolean voting = true;
 
@@ -86,7 +86,7 @@ final class Voters implements AutoCloseable {
                         client.put(
                                 path + "/ballot",
                                 Map.of("choice", before.choice(), "reason", before.key())));
-        Intent now =
+        Intent after =
                 new Intent(
                         before.voter(),
                         before.key(),
@@ -94,13 +94,13 @@ final class Voters implements AutoCloseable {
                         reply.map(Reply::status).orElse(0),
                         reply.filter(Reply::succeeded).map(Reply::body).orElse(null));
         if (before.acknowledged()
-                && !now.unknown()
-                && !Objects.equals(before.receipt(), now.receipt())) {
+                && !after.unknown()
+                && !Objects.equals(before.receipt(), after.receipt())) {
             problems.add(
-                    "ballot %s got another receipt when it was sent again".formatted(now.key()));
+                    "ballot %s got another receipt when it was sent again".formatted(after.key()));
         }
-        sinceError.addAndGet(now.acknowledged() ? 1 : 0);
-        return intents.merge(now.key(), now, (first, second) -> first.unknown() ? second : first);
+        ballotsSinceError.addAndGet(after.acknowledged() ? 1 : 0);
+        return intents.merge(after.key(), after, (first, second) -> first.unknown() ? second : first);
     }
 
     /**
@@ -137,7 +137,7 @@ final class Voters implements AutoCloseable {
         }
         if (reply.filter(answer -> answer.status() < 500).isEmpty()) {
             errors.incrementAndGet();
-            sinceError.set(0);
+            ballotsSinceError.set(0);
             lastError = Instant.now();
         }
         return reply;
@@ -149,12 +149,12 @@ final class Voters implements AutoCloseable {
      */
     Optional<Duration> awaitCalm(Instant latest) {
         Instant begin = Instant.now();
-        sinceError.set(0);
+        ballotsSinceError.set(0);
         Supplier<Instant> calmSince = () -> lastError.isAfter(begin) ? lastError : begin;
         return Await.until(
                         Duration.between(begin, latest),
                         () ->
-                                sinceError.get() >= CALM_BALLOTS
+                                ballotsSinceError.get() >= CALM_BALLOTS
                                         && calmSince.get().plus(CALM).isBefore(Instant.now()))
                 ? Optional.of(Duration.between(begin, calmSince.get()))
                 : Optional.empty();

@@ -34,7 +34,7 @@ final class BallotChecks {
 
     CheckResult run() {
         new BoxPages(voting)
-                .pages(boxes -> voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
+                .forEachPage(boxes -> voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
         return receipts;
     }
 
@@ -63,9 +63,9 @@ final class BallotChecks {
         boolean same =
                 hash.equals(HexFormat.of().formatHex(row.getBytes(9)))
                         && receipt.equals(row.getString(10));
-        receipts.looked(1);
+        receipts.countChecked(1);
         if (!same) {
-            receipts.broken("the ballot of %s on %s".formatted(ballot.voterId(), proposal));
+            receipts.addFailure("the ballot of %s on %s".formatted(ballot.voterId(), proposal));
         }
     }
 

@@ -66,10 +66,10 @@ final class BoxPages {
     }
 
     /** Passes each page of boxes, keyed by id, to the consumer. */
-    void pages(Consumer<Map<UUID, Box>> taker) {
+    void forEachPage(Consumer<Map<UUID, Box>> consumer) {
         List<Box> page = voting.list(SELECT, this::box, new UUID(0, 0));
         while (!page.isEmpty()) {
-            taker.accept(page.stream().collect(Collectors.toMap(Box::id, box -> box)));
+            consumer.accept(page.stream().collect(Collectors.toMap(Box::id, box -> box)));
             page = voting.list(SELECT, this::box, page.getLast().id());
         }
     }

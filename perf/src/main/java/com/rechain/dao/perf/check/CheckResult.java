@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The result of a check: how many items it checked, and examples of the wrong ones. */
 final class CheckResult {
-    private static final int SHOWN = 5;
+    private static final int MAX_EXAMPLES = 5;
 
     private final String claim;
     private final List<String> examples = new ArrayList<>();
@@ -16,23 +16,23 @@ final class CheckResult {
         this.claim = claim;
     }
 
-    void looked(long count) {
+    void countChecked(long count) {
         looked += count;
     }
 
     /** Counts a wrong item; only the first few are kept as examples. */
-    void broken(String example) {
+    void addFailure(String example) {
         broken++;
-        if (examples.size() < SHOWN) {
+        if (examples.size() < MAX_EXAMPLES) {
             examples.add(example);
         }
     }
 
     /** Checks that two values are equal. */
-    void equal(Object what, Object expected, Object actual) {
+    void checkEqual(Object what, Object expected, Object actual) {
         looked++;
         if (!expected.equals(actual)) {
-            broken("%s: %s, not %s".formatted(what, actual, expected));
+            addFailure("%s: %s, not %s".formatted(what, actual, expected));
         }
     }
 

@@ -25,10 +25,10 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
             """;
 
     List<CheckResult> run() {
-        return List.of(spaces(), boxes());
+        return List.of(checkSpaces(), checkBoxes());
     }
 
-    private CheckResult spaces() {
+    private CheckResult checkSpaces() {
         CheckResult result =
                 new CheckResult(
                         "proposal-service and voting-service have the spaces of user-service");
@@ -41,14 +41,14 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
         Map<UUID, String> ofVoting =
                 texts(voting, "SELECT space_id, visibility FROM space_visibility");
         owned.forEach((id, space) -> {
-            result.equal(id, space, ofProposals.getOrDefault(id, "unknown"));
+            result.checkEqual(id, space, ofProposals.getOrDefault(id, "unknown"));
             String visibility = space.substring(space.lastIndexOf(' ') + 1);
-            result.equal(id, visibility, ofVoting.getOrDefault(id, "unknown"));
+            result.checkEqual(id, visibility, ofVoting.getOrDefault(id, "unknown"));
         });
         return result;
     }
 
-    private CheckResult boxes() {
+    private CheckResult checkBoxes() {
         CheckResult result =
                 new CheckResult(
                         "every published proposal has a ballot box with the same rules, times and"
@@ -62,7 +62,7 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
             Map<UUID, String> boxes = new HashMap<>();
             voting.eachIn(
                     BOXES, page.keySet(), row -> boxes.put(Columns.id(row, 1), row.getString(2)));
-            page.forEach((id, text) -> result.equal(id, text, boxes.getOrDefault(id, "no box")));
+            page.forEach((id, text) -> result.checkEqual(id, text, boxes.getOrDefault(id, "no box")));
             after = Collections.max(page.keySet(), Comparator.comparing(UUID::toString));
         }
     }

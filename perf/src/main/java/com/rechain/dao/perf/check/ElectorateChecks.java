@@ -64,7 +64,7 @@ final class ElectorateChecks {
     }
 
     List<CheckResult> run() {
-        new BoxPages(voting).pages(this::check);
+        new BoxPages(voting).forEachPage(this::check);
         return List.of(roots, sources, ledger);
     }
 
@@ -145,7 +145,7 @@ final class ElectorateChecks {
                                             ? null
                                             : "0x" + HexFormat.of().formatHex(address)));
                     total[0] = total[0].add(voter.ownWeight());
-                    sources(voter, received);
+                    checkSources(voter, received);
                     // A wallet's weight is on its chain, not in the ledger.
                     if (address == null
                             && Math.floorMod(voter.hashCode(), ENTRIES_PER_CHECK) == 0) {
@@ -162,20 +162,20 @@ final class ElectorateChecks {
                                     .leafHash());
                     total[0] = total[0].add(weight);
                 });
-        roots.equal(
+        roots.checkEqual(
                 electorate.id(),
                 electorate.root() + " " + electorate.voters() + " " + electorate.total(),
                 HexFormat.of().formatHex(tree.root()) + " " + tree.size() + " " + total[0]);
         for (Map.Entry<UUID, BigInteger> entry : sampled.entrySet()) {
-            ledger.equal(
+            ledger.checkEqual(
                     entry.getKey(), weightOnLedger(electorate, entry.getKey()), entry.getValue());
         }
     }
 
-    private void sources(EligibleVoter voter, Map<UUID, Received> received) {
+    private void checkSources(EligibleVoter voter, Map<UUID, Received> received) {
         Received from = received.get(voter.voterId());
         if (from != null || voter.sourcesRoot() != null) {
-            sources.equal(
+            sources.checkEqual(
                     voter.voterId(),
                     from == null ? "nothing" : from.text(),
                     voter.receivedWeight() + " " + voter.sourcesRoot());

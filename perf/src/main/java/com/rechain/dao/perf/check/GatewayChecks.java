@@ -35,22 +35,22 @@ final class GatewayChecks {
 
     CheckResult run() {
         for (UUID id : proposals.list(NEWEST, row -> Columns.id(row, 1))) {
-            list(id);
-            tally(id);
+            checkListed(id);
+            checkTally(id);
         }
         return shown;
     }
 
-    private void list(UUID id) {
+    private void checkListed(UUID id) {
         long deadline = System.nanoTime() + MAX_STALE.toNanos();
         while (!isListed(id)) {
             if (System.nanoTime() > deadline) {
-                shown.broken("the list lacks " + id);
+                shown.addFailure("the list lacks " + id);
                 return;
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
-        shown.looked(1);
+        shown.countChecked(1);
     }
 
     private boolean isListed(UUID id) {
@@ -58,7 +58,7 @@ final class GatewayChecks {
         return list.succeeded() && list.body().contains(id.toString());
     }
 
-    private void tally(UUID id) {
+    private void checkTally(UUID id) {
         Reply tally = anonymous.get("/api/v1/proposals/" + id + "/tally");
         if (tally.text("code").equals("result-sealed")) {
             // A hidden or secret vote has no public tally before its result.
@@ -68,7 +68,7 @@ final class GatewayChecks {
                 CAST,
                 List.of(id),
                 row ->
-                        shown.equal(
+                        shown.checkEqual(
                                 id,
                                 row.getLong(1) + " ballots of " + Columns.number(row, 2),
                                 tally.json().path("ballots").asLong()

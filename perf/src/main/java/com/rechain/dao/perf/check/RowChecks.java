@@ -101,10 +101,10 @@ final class RowChecks {
                         """));
     }
 
-    private static CheckResult check(Sql schema, String claim, String table, String broken) {
+    private static CheckResult check(Sql schema, String claim, String table, String violationsQuery) {
         CheckResult result = new CheckResult(claim);
-        result.looked(schema.number("SELECT COUNT(*) FROM " + table));
-        schema.each(broken, row -> result.broken(row.getString(1)));
+        result.countChecked(schema.number("SELECT COUNT(*) FROM " + table));
+        schema.each(violationsQuery, row -> result.addFailure(row.getString(1)));
         return result;
     }
 }

@@ -76,7 +76,7 @@ final class VoteChecks {
     }
 
     List<CheckResult> run() {
-        new BoxPages(voting).pages(this::check);
+        new BoxPages(voting).forEachPage(this::check);
         return List.of(counters, results, closed);
     }
 
@@ -106,22 +106,22 @@ final class VoteChecks {
                                 .add(box.choice(row.getString(2)), count);
                     }
                 });
-        Map<UUID, Map<String, Count>> running = running(ids);
+        Map<UUID, Map<String, Count>> running = storedCounters(ids);
         recount.forEach((id, tally) -> {
             Map<String, Count> stored = running.getOrDefault(id, Map.of());
             if (turnout.containsKey(id)) {
-                counters.equal(id, List.of(turnout.get(id)), List.copyOf(stored.values()));
+                counters.checkEqual(id, List.of(turnout.get(id)), List.copyOf(stored.values()));
             } else {
                 Map<String, Count> expected = new HashMap<>(tally.counters());
                 expected.putAll(urns.getOrDefault(id, Map.of()));
-                counters.equal(id, expected, stored);
+                counters.checkEqual(id, expected, stored);
             }
         });
         recount.keySet().removeAll(urns.keySet());
-        results(boxes, recount, ids);
+        checkResults(boxes, recount, ids);
     }
 
-    private Map<UUID, Map<String, Count>> running(List<UUID> ids) {
+    private Map<UUID, Map<String, Count>> storedCounters(List<UUID> ids) {
         Map<UUID, Map<String, Count>> running = new HashMap<>();
         voting.eachIn(
                 COUNTERS,
@@ -136,7 +136,7 @@ final class VoteChecks {
         return running;
     }
 
-    private void results(Map<UUID, Box> boxes, Map<UUID, Tally> recount, List<UUID> ids) {
+    private void checkResults(Map<UUID, Box> boxes, Map<UUID, Tally> recount, List<UUID> ids) {
         Map<UUID, Long> represented = counts(REPRESENTED, ids);
         Map<UUID, Long> proxyBallots = counts(PROXY_BALLOTS, ids);
         Map<UUID, Long> byHolders = counts(BY_HOLDERS, ids);
@@ -153,7 +153,7 @@ final class VoteChecks {
                 row -> {
                     UUID id = Columns.id(row, 1);
                     Box box = Objects.requireNonNull(boxes.get(id));
-                    results.equal(id, Sha256.hex(row.getString(3)), row.getString(4));
+                    results.checkEqual(id, Sha256.hex(row.getString(3)), row.getString(4));
                     outcomes.put(id, row.getString(2));
                     if (box.rules().isSecret() || !recount.containsKey(id)) {
                         return;
@@ -171,12 +171,12 @@ final class VoteChecks {
                     Decision decision =
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);
                     String root = HexFormat.of().formatHex(row.getBytes(7));
-                    results.equal(id, document(box, eligible, root, decision), row.getString(3));
+                    results.checkEqual(id, document(box, eligible, root, decision), row.getString(3));
                 });
         boxes.values().stream()
                 .filter(box -> box.state().equals("CLOSED"))
                 .forEach(box ->
-                        closed.equal(
+                        closed.checkEqual(
                                 box.id(),
                                 String.valueOf(box.outcome()),
                                 outcomes.getOrDefault(box.id(), "no result")));

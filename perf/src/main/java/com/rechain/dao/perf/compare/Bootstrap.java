@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  */
 public final class Bootstrap {
     public static final int RESAMPLES = 10_000;
-    private static final double TOO_ALIKE = 0.1;
+    private static final double MIN_ERROR_RATIO = 0.1;
     private static final long SEED = 20_261_126L;
 
     private final double[] logRatios;
@@ -66,7 +66,7 @@ public final class Bootstrap {
             double resampledMean = mean(resampled);
             double resampledError = standardError(resampled, resampledMean);
             // Skip resamples of almost equal pairs: their spread is too small to divide by.
-            if (resampledError > TOO_ALIKE * error) {
+            if (resampledError > MIN_ERROR_RATIO * error) {
                 found[count++] = (resampledMean - mean) / resampledError;
             }
         }

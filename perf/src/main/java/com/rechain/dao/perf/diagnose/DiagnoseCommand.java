@@ -62,7 +62,7 @@ public final class DiagnoseCommand implements PerfCommand {
     public static Figures figures(Path run) throws IOException {
         Map<String, Double> figures =
                 new TreeMap<>(FigureSheet.of(new ObservationWindow(Timeline.read(run))).all());
-        DigestFigures.into(figures, run);
+        DigestFigures.addTo(figures, run);
         return new Figures(figures);
     }
 

@@ -23,7 +23,7 @@ public final class CpuQuota implements AutoCloseable {
      *
      * @throws UsageException when this machine does not allow control groups
      */
-    public static CpuQuota of(double cores) {
+    public static CpuQuota create(double cores) {
         boolean isVersion2 = Files.exists(ROOT.resolve("cgroup.controllers"));
         Path parent = isVersion2 ? ROOT : ROOT.resolve("cpu");
         Path group =
@@ -48,7 +48,7 @@ public final class CpuQuota implements AutoCloseable {
     }
 
     /** Moves a process with all its threads into the group. */
-    public CpuQuota with(long pid) throws IOException {
+    public CpuQuota addProcess(long pid) throws IOException {
         Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
         return this;
     }

@@ -32,7 +32,7 @@ public final class DatabaseFaults {
     private DatabaseFaults() {}
 
     /** Drops the index that "my ballots" uses. */
-    public static AutoCloseable droppedIndex(Database primary) {
+    public static AutoCloseable dropIndex(Database primary) {
         Sql sql = Sql.on(primary);
         String index = sql.texts(INDEX).getFirst();
         String columns = sql.texts(COLUMNS.formatted(index)).getFirst();
@@ -43,13 +43,13 @@ public final class DatabaseFaults {
     }
 
     /** Stops the replica from applying changes. */
-    public static AutoCloseable stopped(Database replica) {
+    public static AutoCloseable stopReplication(Database replica) {
         Sql.on(replica).execute("STOP SLAVE SQL_THREAD");
         return () -> Sql.on(replica).execute("START SLAVE SQL_THREAD");
     }
 
     /** Delays replication by six seconds. */
-    public static AutoCloseable delayed(Database replica) throws SQLException {
+    public static AutoCloseable delayReplication(Database replica) throws SQLException {
         ReplicaDelay.set(replica, SECONDS_BEHIND);
         awaitStatus(
                 replica,
@@ -62,7 +62,7 @@ public final class DatabaseFaults {
     }
 
     /** Repeatedly locks the tally counters of these proposals for 60 ms. */
-    public static AutoCloseable lockedCounters(Database primary, List<UUID> proposals)
+    public static AutoCloseable lockCounters(Database primary, List<UUID> proposals)
             throws SQLException {
         Connection connection = primary.connect();
         connection.setAutoCommit(false);
@@ -80,7 +80,7 @@ public final class DatabaseFaults {
         };
     }
 
-    /** Prepares for {@link #lost}. Without it, the replica may lack acknowledged ballots. */
+    /** Prepares for {@link #losePrimary}. Without it, the replica may lack acknowledged ballots. */
     public static void replicateSemiSynchronously(Database primary, Database replica) {
         Sql.on(replica)
                 .execute(
@@ -99,7 +99,7 @@ public final class DatabaseFaults {
      * Kills the primary permanently. Closing the result promotes the replica, as in
      * docs/runbooks/primary-down.md.
      */
-    public static AutoCloseable lost(Database primary, Database replica) {
+    public static AutoCloseable losePrimary(Database primary, Database replica) {
         primary.server().kill();
         Sql.Column<Boolean> hasAppliedAll =
                 row -> row.getString("Slave_SQL_Running_State").contains("has read all relay log");

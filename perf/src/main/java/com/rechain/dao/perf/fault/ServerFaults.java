@@ -18,7 +18,7 @@ public final class ServerFaults {
     private ServerFaults() {}
 
     /** Kills servers. Closing the result restarts them and waits until they are ready. */
-    public static AutoCloseable killed(BackingServer... servers) {
+    public static AutoCloseable kill(BackingServer... servers) {
         List.of(servers).forEach(BackingServer::kill);
         return () -> {
             List.of(servers).forEach(BackingServer::start);
@@ -26,13 +26,13 @@ public final class ServerFaults {
         };
     }
 
-    public static AutoCloseable frozen(BackingServer server) {
+    public static AutoCloseable freeze(BackingServer server) {
         server.pause();
         return server::resume;
     }
 
     /** Freezes a server for 30 of every 45 ms. */
-    public static AutoCloseable stuttering(ProcessServer server) throws IOException {
+    public static AutoCloseable stutter(ProcessServer server) throws IOException {
         long pid = server.process().pid();
         Process shell =
                 new ProcessBuilder("sh", "-c", STUTTER.formatted(pid))
@@ -47,19 +47,19 @@ public final class ServerFaults {
     }
 
     /** Blocks all traffic through the proxy. Closing the result delivers what was held back. */
-    public static AutoCloseable partitioned(TcpProxy proxy) {
+    public static AutoCloseable partition(TcpProxy proxy) {
         proxy.block();
         return proxy::unblock;
     }
 
     /** Flushes Redis and drops its subscribers, which makes them clear their local caches. */
     public static AutoCloseable emptyCaches(TemporaryPlatform platform) throws IOException {
-        redis(platform, "FLUSHALL");
-        redis(platform, "CLIENT KILL TYPE pubsub");
+        sendToRedis(platform, "FLUSHALL");
+        sendToRedis(platform, "CLIENT KILL TYPE pubsub");
         return () -> {};
     }
 
-    private static void redis(TemporaryPlatform platform, String command) throws IOException {
+    private static void sendToRedis(TemporaryPlatform platform, String command) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.ofLiteral("127.0.0.1"), platform.backing().redis().port())) {
             socket.setSoTimeout(2_000);

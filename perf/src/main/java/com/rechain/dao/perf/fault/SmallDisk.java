@@ -37,7 +37,7 @@ public final class SmallDisk implements AutoCloseable {
     }
 
     /** Fills the disk that is mounted at {@code data}. */
-    public static AutoCloseable filled(BackingServer primary, Path data) throws IOException {
+    public static AutoCloseable fill(BackingServer primary, Path data) throws IOException {
         Path filler = data.resolve("filler");
         try (OutputStream out = Files.newOutputStream(filler)) {
             byte[] zeros = new byte[1 << 20];
@@ -52,7 +52,7 @@ public final class SmallDisk implements AutoCloseable {
         return () -> {
             Files.delete(filler);
             // MariaDB keeps waiting even after space is freed, so restart it, as in the runbook.
-            ServerFaults.killed(primary).close();
+            ServerFaults.kill(primary).close();
         };
     }
 

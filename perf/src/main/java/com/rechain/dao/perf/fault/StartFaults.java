@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 public record StartFaults(
         TemporaryPlatform platform, Consumer<UnaryOperator<FleetSettings>> restart) {
     /** Restarts the services, with these faulty settings for one of them. */
-    public AutoCloseable configured(ServiceName service, Map<String, String> variables) {
+    public AutoCloseable restartWith(ServiceName service, Map<String, String> variables) {
         restart.accept(usual -> {
             FleetSettings settings = usual;
             for (Map.Entry<String, String> one : variables.entrySet()) {
@@ -39,7 +39,7 @@ public record StartFaults(
     }
 
     /** Restarts a service with {@code instances} instances, the last one with a code fault. */
-    public AutoCloseable inCode(CodeFault fault, ServiceName service, int instances)
+    public AutoCloseable injectIntoCode(CodeFault fault, ServiceName service, int instances)
             throws IOException {
         Path jar = platform.folder("fault-agent.jar");
         Path marker = platform.folder("injected-" + fault);
@@ -70,7 +70,7 @@ public record StartFaults(
                     "http://127.0.0.1:%d;health=http://127.0.0.1:%d/q/health/ready"
                             .formatted(proxies.getLast().port(), ports.management()));
         }
-        configured(ServiceName.GATEWAY, upstreams);
+        restartWith(ServiceName.GATEWAY, upstreams);
         return () -> {
             for (TcpProxy proxy : proxies) {
                 proxy.close();

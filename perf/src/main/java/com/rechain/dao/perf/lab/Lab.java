@@ -39,7 +39,7 @@ final class Lab {
     private final Path root;
     private final Scenarios scenarios;
     private final LabPlan plan;
-    private final List<LoadCase> cells;
+    private final List<LoadCase> loadCases;
     private final String prefix =
             "lab-" + Long.toString(Instant.now().getEpochSecond(), Character.MAX_RADIX);
     private int runs;
@@ -48,7 +48,7 @@ final class Lab {
         this.root = root;
         this.scenarios = scenarios;
         this.plan = plan;
-        this.cells = plan.cells();
+        this.loadCases = plan.cells();
     }
 
     /** Runs all tests; true if all passed. */
@@ -57,15 +57,15 @@ final class Lab {
         Path results = root.resolve("perf").resolve("results");
         try (TemporaryFolder jobs = jobs();
                 Platform platform = Platforms.open(root, url, this::adapted)) {
-            for (LoadCase cell : cells) {
-                RequiredRows.require(platform, cell);
+            for (LoadCase loadCase : loadCases) {
+                RequiredRows.require(platform, loadCase);
             }
             Community community =
                     Community.create(
                             platform.anonymous().withAttempts(5),
                             prefix,
-                            most(RequiredData::voters));
-            List<UUID> shared = shared(community);
+                            maxOf(RequiredData::voters));
+            List<UUID> shared = openSharedProposals(community);
             if (url.isEmpty()) {
                 warmUp(platform, community, shared, jobs.path());
             }
@@ -90,7 +90,7 @@ final class Lab {
 
     /** Uses the settings for short runs if all tests have CI scale, where times are not judged. */
     private FleetSettings adapted(FleetSettings usual) {
-        return cells.stream().allMatch(cell -> cell.scale() == Scale.CI)
+        return loadCases.stream().allMatch(loadCase -> loadCase.scale() == Scale.CI)
                 ? usual.forShortRun()
                 : usual;
     }
@@ -99,31 +99,31 @@ final class Lab {
             Platform platform,
             Community community,
             List<UUID> shared,
-            LoadCase cell,
+            LoadCase loadCase,
             LoadTool tool,
             Path jobs,
             Path results)
             throws IOException, SQLException, InterruptedException {
-        List<UUID> proposals = proposals(community, shared, cell);
+        List<UUID> proposals = prepareProposals(community, shared, loadCase);
         String name =
                 "lab-%s-%s-%s-%s-%s"
                         .formatted(
                                 STAMP.format(Instant.now()),
                                 tool.name(),
-                                cell.type().text(),
-                                cell.scenario().text(),
-                                cell.scale().text());
+                                loadCase.type().text(),
+                                loadCase.scenario().text(),
+                                loadCase.scale().text());
         RunFolder folder = new RunFolder(results.resolve(name));
         LoadJob job =
                 LoadCaseRun.jobFor(
                         platform,
                         scenarios,
-                        cell,
+                        loadCase,
                         community,
                         proposals,
                         "%s-%02d".formatted(prefix, runs++),
                         jobs.resolve(name));
-        return new LoadCaseRun(platform, scenarios, tool, cell, job, folder).run();
+        return new LoadCaseRun(platform, scenarios, tool, loadCase, job, folder).run();
     }
 
     /**
@@ -132,10 +132,10 @@ final class Lab {
      */
     private void warmUp(Platform platform, Community community, List<UUID> shared, Path jobs)
             throws IOException, SQLException, InterruptedException {
-        for (LoadCase cell : toWarmUp(cells)) {
-            System.out.printf("Warming up: %s%n", cell.scenario().text());
+        for (LoadCase loadCase : toWarmUp(loadCases)) {
+            System.out.printf("Warming up: %s%n", loadCase.scenario().text());
             LoadTool first = plan.steps().getFirst().tool();
-            run(platform, community, shared, cell, first, jobs, jobs.resolve("results"));
+            run(platform, community, shared, loadCase, first, jobs, jobs.resolve("results"));
         }
     }
 
@@ -143,8 +143,8 @@ final class Lab {
     static List<LoadCase> toWarmUp(List<LoadCase> cells) {
         Map<Scenario, LoadCase> first = new EnumMap<>(Scenario.class);
         cells.stream()
-                .filter(cell -> cell.scale() != Scale.CI)
-                .forEach(cell -> first.putIfAbsent(cell.scenario(), cell));
+                .filter(loadCase -> loadCase.scale() != Scale.CI)
+                .forEach(loadCase -> first.putIfAbsent(loadCase.scenario(), loadCase));
         return List.copyOf(first.values());
     }
 
@@ -154,9 +154,9 @@ final class Lab {
     }
 
     /** Tests with ballots need new proposals without votes; other tests share the same ones. */
-    private List<UUID> proposals(Community community, List<UUID> shared, LoadCase cell) {
-        RequiredData data = cell.data();
-        if (!cell.scenario().votes()) {
+    private List<UUID> prepareProposals(Community community, List<UUID> shared, LoadCase loadCase) {
+        RequiredData data = loadCase.data();
+        if (!loadCase.scenario().votes()) {
             return shared.subList(0, data.proposals());
         }
         if (data.priorVotes() > 0) {
@@ -165,20 +165,20 @@ final class Lab {
         return community.openProposals(data.proposals(), "For votes");
     }
 
-    private List<UUID> shared(Community community) {
+    private List<UUID> openSharedProposals(Community community) {
         int most =
-                cells.stream()
-                        .filter(cell -> !cell.scenario().votes())
-                        .mapToInt(cell -> cell.data().proposals())
+                loadCases.stream()
+                        .filter(loadCase -> !loadCase.scenario().votes())
+                        .mapToInt(loadCase -> loadCase.data().proposals())
                         .max()
                         .orElse(0);
         System.out.printf(
                 "Prepared %d members; opening %d proposals to read%n",
-                most(RequiredData::voters), most);
+                maxOf(RequiredData::voters), most);
         return community.openProposals(most, "For reads");
     }
 
-    private int most(java.util.function.ToIntFunction<RequiredData> size) {
-        return cells.stream().mapToInt(cell -> size.applyAsInt(cell.data())).max().orElse(0);
+    private int maxOf(java.util.function.ToIntFunction<RequiredData> size) {
+        return loadCases.stream().mapToInt(loadCase -> size.applyAsInt(loadCase.data())).max().orElse(0);
     }
 }

@@ -60,14 +60,14 @@ record LoadCaseRun(
                 LoadJob.callers(cell),
                 scenarios.reading(),
                 cell.scenario() == Scenario.UPLOAD
-                        ? community.anotherSpace(prefix, cell.data().voters())
+                        ? community.createAnotherSpace(prefix, cell.data().voters())
                         : community.space(),
                 Space.PASSWORD,
                 community.voters(cell.data().voters()),
                 proposals,
                 new Pictures(folder.resolveSibling("pictures")).files(cell.data().picture()),
                 cell.scenario() == Scenario.VISITS
-                        ? community.forVisits(prefix, cell.data().voters())
+                        ? community.prepareVisits(prefix, cell.data().voters())
                         : null,
                 folder);
     }
@@ -94,7 +94,7 @@ record LoadCaseRun(
         folder.write(reconciliation);
         RunSummarizer summing = new RunSummarizer(scenarios, cell, folder);
         RunSummary summary =
-                summing.sum(
+                summing.summarize(
                         tool.name(),
                         started,
                         requests,
@@ -122,7 +122,7 @@ record LoadCaseRun(
 
     private Reconciliation reconcile(EventLog log, RecordedRequests requests) throws SQLException {
         try (Connection primary = platform.primary()) {
-            return new Reconciler(new DatabaseLedger(primary), log.sinceThen(primary))
+            return new Reconciler(new DatabaseLedger(primary), log.awaitAllEvents(primary))
                     .compare(
                             cell.scenario(),
                             job.prefix(),

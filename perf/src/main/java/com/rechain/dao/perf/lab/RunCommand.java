@@ -49,14 +49,14 @@ public final class RunCommand implements PerfCommand {
     @Override
     public int run(Path root) throws Exception {
         Scenarios scenarios = Scenarios.read(root.resolve("perf").resolve("scenarios.yaml"));
-        List<LoadCase> cells = new ArrayList<>();
+        List<LoadCase> loadCases = new ArrayList<>();
         for (TestType type : types()) {
             for (Scenario scenario : scenarios()) {
-                cells.add(scenarios.cell(type, scenario, scale()));
+                loadCases.add(scenarios.loadCase(type, scenario, scale()));
             }
         }
         List<LoadTool> tools = usable(tools(new LoadTools(root, System.getenv())));
-        LabPlan plan = sample ? LabPlan.sample(cells, tools) : LabPlan.full(cells, tools);
+        LabPlan plan = sample ? LabPlan.sample(loadCases, tools) : LabPlan.full(loadCases, tools);
         return new Lab(root, scenarios, plan).run(url) ? 0 : 1;
     }
 

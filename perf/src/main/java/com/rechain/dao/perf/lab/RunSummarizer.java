@@ -30,11 +30,11 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
     private static final double MIN_SENT = 0.99;
 
     // Grace after a test's end for follow-up requests, such as publishing a draft.
-    private static final double LATEST_END_SECONDS = 2;
+    private static final double GRACE_SECONDS = 2;
 
     private static final int COMMIT_DIGITS = 12;
 
-    RunSummary sum(
+    RunSummary summarize(
             String tool,
             Instant started,
             RecordedRequests requests,
@@ -76,7 +76,7 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
             RequestCounts load, RecordedRequests requests, long begin, long dropped) {
         double intended = cell.intended();
         double seconds = Math.max(0, requests.lastSent() - begin) / 1e3;
-        boolean inTime = seconds <= cell.seconds() + LATEST_END_SECONDS;
+        boolean inTime = seconds <= cell.seconds() + GRACE_SECONDS;
         boolean counts = load.sent() >= MIN_SENT * intended - 1 && dropped == 0 && inTime;
         return new Sending(intended, load.sent(), dropped, seconds, counts);
     }

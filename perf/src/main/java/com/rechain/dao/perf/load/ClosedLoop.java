@@ -9,7 +9,7 @@ import java.util.function.LongFunction;
  * finds a server's maximum throughput in a single load, but says nothing about its latency.
  */
 public final class ClosedLoop {
-    private static final Duration AFTER_A_FAILURE = Duration.ofMillis(200);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(200);
 
     private final OpenLoop generator;
     private final LongFunction<PlannedRequest> plan;
@@ -34,17 +34,17 @@ public final class ClosedLoop {
     }
 
     private PlannedRequest next() {
-        return plan.apply(sent++).andThen(this::answered);
+        return plan.apply(sent++).andThen(this::onResponse);
     }
 
-    private void answered(Response response) {
+    private void onResponse(Response response) {
         if (System.nanoTime() - end >= 0) {
             return;
         }
         if (response.status() / 100 == 2) {
-            generator.follow(next());
+            generator.sendExtra(next());
         } else {
-            generator.followAfter(AFTER_A_FAILURE, next());
+            generator.sendExtraAfter(PAUSE_AFTER_FAILURE, next());
         }
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A connection of the load generator. It sends one request at a time. */
 final class Connection {
     /** The most bytes written at once, so that a large file does not delay other requests. */
-    private static final int PIECE = 128 * 1024;
+    private static final int MAX_WRITE_BYTES = 128 * 1024;
 
     private final SocketChannel channel;
     private final SelectionKey key;
@@ -32,11 +32,11 @@ final class Connection {
                         selector, connected ? SelectionKey.OP_READ : SelectionKey.OP_CONNECT, this);
     }
 
-    boolean idle() {
+    boolean isIdle() {
         return due == null;
     }
 
-    boolean open() {
+    boolean isOpen() {
         return channel.isOpen();
     }
 
@@ -125,7 +125,7 @@ final class Connection {
             return;
         }
         int next = bytes.position();
-        int written = channel.write(bytes.slice(next, Math.min(PIECE, bytes.remaining())));
+        int written = channel.write(bytes.slice(next, Math.min(MAX_WRITE_BYTES, bytes.remaining())));
         bytes.position(next + written);
         boolean done = !bytes.hasRemaining();
         key.interestOps(done ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);

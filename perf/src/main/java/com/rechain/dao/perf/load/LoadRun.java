@@ -17,7 +17,7 @@ final class LoadRun {
     private long lastSent = started;
     private long ended = started;
     private long sent;
-    private long followed;
+    private long extraRequests;
     private long answered;
 
     LoadRun(double rate, long total) {
@@ -36,17 +36,17 @@ final class LoadRun {
         return sent == total;
     }
 
-    boolean underWay() {
-        return answered < sent + followed;
+    boolean hasRequestsInFlight() {
+        return answered < sent + extraRequests;
     }
 
     boolean allAnswered() {
-        return answered == total + followed;
+        return answered == total + extraRequests;
     }
 
     /** Counts an extra request that is not part of the schedule. */
-    void follow() {
-        followed++;
+    void countExtraRequest() {
+        extraRequests++;
     }
 
     void sendWhatIsDue(Sender sender) {

@@ -26,7 +26,7 @@ import java.util.function.LongFunction;
 public final class OpenLoop implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 256;
     private static final int CONNECTED_AT_ONCE = 100;
-    private static final Duration CONNECTING = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final long COARSE_NANOS = 2_000_000;
     private static final long FINE_NANOS = 30_000;
 
@@ -37,13 +37,13 @@ public final class OpenLoop implements AutoCloseable {
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Set<Connection> all = new HashSet<>();
     private final Deque<DueRequest> waiting = new ArrayDeque<>();
-    private final Queue<DueRequest> later =
+    private final Queue<DueRequest> delayed =
             new PriorityQueue<>((a, b) -> Long.signum(a.at() - b.at()));
-    private final LoadRun nothing = new LoadRun(1, 0);
+    private final LoadRun noRun = new LoadRun(1, 0);
     private final Deque<Stream> streams = new ArrayDeque<>();
-    private LoadRun current = nothing;
-    private Duration lateResponses = Duration.ofSeconds(15);
-    private Duration watched = Duration.ZERO;
+    private LoadRun current = noRun;
+    private Duration responseTimeout = Duration.ofSeconds(15);
+    private Duration streamLifetime = Duration.ZERO;
     private boolean precise = true;
     private boolean usedInTurn;
     private int maxConnections = MAX_CONNECTIONS;
@@ -63,7 +63,7 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     /** Sends one load over new connections, and closes them. */
-    public static LoadResult once(
+    public static LoadResult runOnce(
             URI target, double rate, Duration duration, LongFunction<PlannedRequest> plan) {
         try (OpenLoop generator = new OpenLoop(target)) {
             return generator.run(rate, duration, plan);
@@ -82,7 +82,7 @@ public final class OpenLoop implements AutoCloseable {
             run.sendWhatIsDue((number, at) -> send(new DueRequest(plan.apply(number), at), run));
             await(run.nanosUntilNext(), run);
         }
-        long deadline = System.nanoTime() + lateResponses.toNanos();
+        long deadline = System.nanoTime() + responseTimeout.toNanos();
         while (!run.allAnswered() && System.nanoTime() < deadline) {
             endStreams();
             await(COARSE_NANOS * 10, run);
@@ -95,29 +95,29 @@ public final class OpenLoop implements AutoCloseable {
      * Sends an extra request during the running load; call it from a plan or a response listener.
      * The result includes its response, but does not count it as sent.
      */
-    public void follow(PlannedRequest request) {
-        current.follow();
+    public void sendExtra(PlannedRequest request) {
+        current.countExtraRequest();
         send(new DueRequest(request, System.nanoTime()), current);
     }
 
-    /** Like {@link #follow}, but sends the request after a pause. */
-    public void followAfter(Duration pause, PlannedRequest request) {
-        current.follow();
-        later.add(new DueRequest(request, System.nanoTime() + pause.toNanos()));
+    /** Like {@link #sendExtra}, but sends the request after a pause. */
+    public void sendExtraAfter(Duration pause, PlannedRequest request) {
+        current.countExtraRequest();
+        delayed.add(new DueRequest(request, System.nanoTime() + pause.toNanos()));
     }
 
     /** Keeps each stream open for {@code time} after its first event, even across runs. */
     public void watchStreamsFor(Duration time) {
-        watched = time;
+        streamLifetime = time;
     }
 
     /** Sets how long to wait for responses after the last request was sent. */
     public void awaitResponsesFor(Duration time) {
-        lateResponses = time;
+        responseTimeout = time;
     }
 
     /** Allows requests to be sent up to 1 ms late, which saves much CPU at low rates. */
-    public void relax() {
+    public void allowLateSends() {
         precise = false;
     }
 
@@ -130,9 +130,9 @@ public final class OpenLoop implements AutoCloseable {
     public void connect(int count) {
         usedInTurn = true;
         for (int open = 0; open < count; open += CONNECTED_AT_ONCE) {
-            int some = Math.min(CONNECTED_AT_ONCE, count - open);
+            int batch = Math.min(CONNECTED_AT_ONCE, count - open);
             try {
-                for (int i = 0; i < some; i++) {
+                for (int i = 0; i < batch; i++) {
                     idle.addLast(connect());
                 }
             } catch (IOException e) {
@@ -158,7 +158,7 @@ public final class OpenLoop implements AutoCloseable {
 
     /** The number of connections that were closed unexpectedly. */
     public int lost() {
-        await(0, nothing);
+        await(0, noRun);
         return lost;
     }
 
@@ -174,27 +174,27 @@ public final class OpenLoop implements AutoCloseable {
     }
 
     private void awaitConnected() {
-        long deadline = System.nanoTime() + CONNECTING.toNanos();
+        long deadline = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
         while (!all.stream().allMatch(Connection::connected)) {
             if (System.nanoTime() > deadline || (lost > 0 && maxConnections == MAX_CONNECTIONS)) {
                 throw new IllegalStateException(
                         host + " did not accept more than " + all.size() + " connections");
             }
-            await(FINE_NANOS, nothing);
+            await(FINE_NANOS, noRun);
         }
     }
 
     private void await(long nanos, LoadRun run) {
-        while (!later.isEmpty() && System.nanoTime() - later.element().at() >= 0) {
-            send(later.remove(), run);
+        while (!delayed.isEmpty() && System.nanoTime() - delayed.element().at() >= 0) {
+            send(delayed.remove(), run);
         }
         try {
             if (nanos > (precise ? COARSE_NANOS : 0)) {
-                selector.select(key -> ready(key, run), Math.max(1, nanos / 1_000_000 - 1));
-            } else if (selector.selectNow(key -> ready(key, run)) == 0 && nanos > 0) {
+                selector.select(key -> onReady(key, run), Math.max(1, nanos / 1_000_000 - 1));
+            } else if (selector.selectNow(key -> onReady(key, run)) == 0 && nanos > 0) {
                 // Park instead of selecting: the selector waits at least 1 ms, longer than many
                 // responses take. With no request in flight, park until the next is due.
-                LockSupport.parkNanos(run.underWay() ? Math.min(nanos, FINE_NANOS) : nanos);
+                LockSupport.parkNanos(run.hasRequestsInFlight() ? Math.min(nanos, FINE_NANOS) : nanos);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -231,27 +231,27 @@ public final class OpenLoop implements AutoCloseable {
         }
     }
 
-    private void ready(SelectionKey key, LoadRun run) {
+    private void onReady(SelectionKey key, LoadRun run) {
         Connection connection = (Connection) key.attachment();
         try {
             connection.proceed();
             Response response = connection.readable() ? connection.read(buffer) : null;
             if (response != null) {
-                answered(connection, response, run);
+                onResponse(connection, response, run);
             }
         } catch (IOException | MalformedResponseException _) {
             drop(connection, run);
         }
     }
 
-    private void answered(Connection connection, Response response, LoadRun run) {
+    private void onResponse(Connection connection, Response response, LoadRun run) {
         DueRequest due = connection.takeDue();
         if (due != null) {
             run.record(due, response);
         }
         if (connection.watching()) {
-            streams.addLast(new Stream(connection, System.nanoTime() + watched.toNanos()));
-        } else if (!connection.open()) {
+            streams.addLast(new Stream(connection, System.nanoTime() + streamLifetime.toNanos()));
+        } else if (!connection.isOpen()) {
             lost++;
             all.remove(connection);
             sendWaiting(run);
@@ -297,13 +297,13 @@ public final class OpenLoop implements AutoCloseable {
 
     /** Counts all requests that are still unanswered at the end as failed. */
     private void abandon(LoadRun run) {
-        waiting.addAll(later);
-        later.clear();
+        waiting.addAll(delayed);
+        delayed.clear();
         while (!waiting.isEmpty()) {
             run.record(waiting.removeFirst(), Response.NONE);
         }
         for (Connection connection : Set.copyOf(all)) {
-            if (!connection.idle()) {
+            if (!connection.isIdle()) {
                 drop(connection, run);
             }
         }

@@ -103,12 +103,12 @@ public final class PlannedRequest {
 
     /** The encoded request. The result is cached, so a request can be sent to one host only. */
     byte[] bytes(String host) {
-        byte[] made = bytes;
-        if (made == null) {
-            made = encode(host);
-            bytes = made;
+        byte[] encoded = bytes;
+        if (encoded == null) {
+            encoded = encode(host);
+            bytes = encoded;
         }
-        return made;
+        return encoded;
     }
 
     private byte[] encode(String host) {

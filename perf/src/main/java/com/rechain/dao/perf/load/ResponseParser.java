@@ -126,11 +126,11 @@ final class ResponseParser {
         long length = -1;
         boolean chunked = false;
         for (int start = nextLine(0); start < headLength - 2; start = nextLine(start)) {
-            if (named(start, "content-length:")) {
+            if (headerStartsWith(start, "content-length:")) {
                 length = Long.parseLong(value(start, 15));
-            } else if (named(start, "transfer-encoding:")) {
+            } else if (headerStartsWith(start, "transfer-encoding:")) {
                 chunked = value(start, 18).equalsIgnoreCase("chunked");
-            } else if (named(start, "connection:")) {
+            } else if (headerStartsWith(start, "connection:")) {
                 closes = value(start, 11).equalsIgnoreCase("close");
             }
         }
@@ -154,17 +154,17 @@ final class ResponseParser {
     }
 
     private void takeBody(ByteBuffer bytes, Expecting next) {
-        int some = (int) Math.min(left, bytes.remaining());
+        int count = (int) Math.min(left, bytes.remaining());
         boolean isChunk = next == Expecting.CHUNK_SIZE;
         hasChunk |= isChunk;
         if (body != null) {
             // Leave out the CRLF after a chunk.
-            byte[] kept = new byte[(int) Math.clamp(left - (isChunk ? 2 : 0), 0, some)];
+            byte[] kept = new byte[(int) Math.clamp(left - (isChunk ? 2 : 0), 0, count)];
             bytes.get(bytes.position(), kept);
             body.writeBytes(kept);
         }
-        bytes.position(bytes.position() + some);
-        left -= some;
+        bytes.position(bytes.position() + count);
+        left -= count;
         if (left == 0) {
             lineLength = 0;
             expecting = next;
@@ -207,7 +207,7 @@ final class ResponseParser {
         return at + 1;
     }
 
-    private boolean named(int start, String name) {
+    private boolean headerStartsWith(int start, String name) {
         if (start + name.length() > headLength) {
             return false;
         }

@@ -25,12 +25,12 @@ public final class MachineCounters {
         double memory = Memory.ofMachine("MemTotal");
         figures.put("memoryBytes", memory);
         figures.put("memoryUsedBytes", memory - Memory.ofMachine("MemAvailable"));
-        disks(figures);
-        network(figures);
+        addDisks(figures);
+        addNetwork(figures);
         return figures;
     }
 
-    private static void disks(Map<String, Double> figures) throws IOException {
+    private static void addDisks(Map<String, Double> figures) throws IOException {
         double read = 0;
         double written = 0;
         double busiest = 0;
@@ -53,7 +53,7 @@ public final class MachineCounters {
                 && !device.matches("(loop|ram|dm-).*");
     }
 
-    private static void network(Map<String, Double> figures) throws IOException {
+    private static void addNetwork(Map<String, Double> figures) throws IOException {
         double loopback = 0;
         double received = 0;
         double sent = 0;

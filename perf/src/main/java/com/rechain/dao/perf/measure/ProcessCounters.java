@@ -28,7 +28,7 @@ public record ProcessCounters(long pid) {
         figures.put("ticks", (double) stat.ticks());
         figures.put("threads", (double) stat.threads());
         figures.put("residentBytes", (double) stat.residentBytes());
-        for (String line : quota()) {
+        for (String line : cgroupCpuStat()) {
             String[] words = line.split(" ");
             double value = Double.parseDouble(words[1]);
             switch (words[0]) {
@@ -45,7 +45,7 @@ public record ProcessCounters(long pid) {
         return figures;
     }
 
-    private List<String> quota() throws IOException {
+    private List<String> cgroupCpuStat() throws IOException {
         for (String line : Files.readAllLines(PROC.resolve(pid + "/cgroup"))) {
             String[] parts = line.split(":", 3);
             boolean isVersion2 = parts[1].isEmpty();

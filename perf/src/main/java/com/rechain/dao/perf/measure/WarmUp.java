@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  */
 public final class WarmUp {
     private static final int MAX_ROUNDS = 20;
-    private static final double QUIET = 0.05;
+    private static final double MAX_COMPILER_SHARE = 0.05;
 
     private WarmUp() {}
 
@@ -39,7 +39,7 @@ public final class WarmUp {
             CompilerTime before = used.get();
             round.run();
             Duration took = Duration.ofNanos(System.nanoTime() - began);
-            if (used.get().shareSince(before) < QUIET || took.compareTo(limit) >= 0) {
+            if (used.get().shareSince(before) < MAX_COMPILER_SHARE || took.compareTo(limit) >= 0) {
                 return;
             }
         }

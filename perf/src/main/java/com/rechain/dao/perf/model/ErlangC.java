@@ -22,7 +22,7 @@ public record ErlangC(int servers, double load) {
     }
 
     /** The probability that a request has to wait; 1 if the queue grows without end. */
-    public double waits() {
+    public double waitProbability() {
         if (utilisation() >= 1) {
             return 1;
         }
@@ -38,6 +38,6 @@ public record ErlangC(int servers, double load) {
     public double meanWait() {
         return utilisation() >= 1
                 ? Double.POSITIVE_INFINITY
-                : waits() / (servers * (1 - utilisation()));
+                : waitProbability() / (servers * (1 - utilisation()));
     }
 }

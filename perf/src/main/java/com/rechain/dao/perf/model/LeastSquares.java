@@ -101,11 +101,11 @@ final class LeastSquares {
     private static double error(double[][] rows, double[] values, double[] coefficients) {
         double sum = 0;
         for (int r = 0; r < rows.length; r++) {
-            double miss = values[r];
+            double residual = values[r];
             for (int c = 0; c < coefficients.length; c++) {
-                miss -= rows[r][c] * coefficients[c];
+                residual -= rows[r][c] * coefficients[c];
             }
-            sum += miss * miss;
+            sum += residual * residual;
         }
         return sum;
     }

@@ -95,7 +95,7 @@ public final class ObservationWindow {
     }
 
     /** The mean of a timer or summary in its own unit; 0 if nothing was recorded. */
-    public double timed(String source, String name, String... labels) {
+    public double timerMean(String source, String name, String... labels) {
         double count = delta(source, name + "_count", labels);
         return count == 0 ? 0 : delta(source, name + "_sum", labels) / count;
     }

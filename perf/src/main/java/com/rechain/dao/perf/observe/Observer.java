@@ -84,15 +84,15 @@ public final class Observer implements AutoCloseable {
     }
 
     private void watch(Platform platform) throws SQLException {
-        sources.addAll(DatabaseSources.ofPrimary(open(platform.primary())));
+        sources.addAll(DatabaseSources.ofPrimary(closeLater(platform.primary())));
         Optional<Connection> replica = platform.replica();
         if (replica.isPresent()) {
-            sources.addAll(DatabaseSources.ofReplica(open(replica.get())));
+            sources.addAll(DatabaseSources.ofReplica(closeLater(replica.get())));
         }
         sources.addAll(MetricSource.besidesDatabases(platform));
     }
 
-    private Connection open(Connection connection) {
+    private Connection closeLater(Connection connection) {
         connections.add(connection);
         return connection;
     }

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A Docker container with one service, on the host network and with production's limits. */
 public final class Container implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final long ASK_EVERY_NANOS = 5_000_000;
+    private static final long POLL_NANOS = 5_000_000;
 
     private final String id;
 
@@ -45,12 +45,12 @@ public final class Container implements AutoCloseable {
         Instant started =
                 Instant.parse(Programs.run("docker", "inspect", "-f", "{{.State.StartedAt}}", id));
         Instant limit = started.plus(LIMIT);
-        while (!ready(managementPort)) {
+        while (!isReady(managementPort)) {
             if (Instant.now().isAfter(limit)) {
                 throw new IOException(
                         "not ready: " + Programs.run("docker", "logs", "--tail", "20", id));
             }
-            LockSupport.parkNanos(ASK_EVERY_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
         return Duration.between(started, Instant.now());
     }
@@ -66,7 +66,7 @@ public final class Container implements AutoCloseable {
         Programs.run("docker", "rm", "-f", id);
     }
 
-    private static boolean ready(int managementPort) {
+    private static boolean isReady(int managementPort) {
         URI address = URI.create("http://127.0.0.1:" + managementPort + "/q/health/ready");
         try {
             HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();

@@ -75,7 +75,7 @@ public final class Nginx implements AutoCloseable {
     /**
      * Starts an nginx that forwards to {@code service} and serves {@code file} at {@code /file}.
      */
-    public static Nginx forwarding(Path folder, byte[] file, URI service)
+    public static Nginx startProxy(Path folder, byte[] file, URI service)
             throws IOException, InterruptedException, MissingToolException {
         return run(ExternalProgram.NGINX.require(), folder, file, FORWARDING, List.of(service));
     }
@@ -84,7 +84,7 @@ public final class Nginx implements AutoCloseable {
      * Starts an nginx that returns the same uncacheable bytes for every path: the cheapest possible
      * service.
      */
-    public static Nginx origin(Path folder, byte[] file)
+    public static Nginx startOrigin(Path folder, byte[] file)
             throws IOException, InterruptedException, MissingToolException {
         return run(ExternalProgram.NGINX.require(), folder, file, ORIGIN, List.of());
     }
@@ -94,7 +94,7 @@ public final class Nginx implements AutoCloseable {
     }
 
     /** The process id of the worker. */
-    public long worker() {
+    public long workerPid() {
         return process.descendants().findFirst().orElseThrow().pid();
     }
 

@@ -18,14 +18,14 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     /** The commit of the release. */
     public static final String COMMIT = "84c56053";
 
-    private static final String FOLDER = "DAO_PERF_RELEASED";
+    private static final String FOLDER_VARIABLE = "DAO_PERF_RELEASED";
 
     /**
      * The checkout that {@code DAO_PERF_RELEASED} names.
      * @throws MissingToolException when there is none, or it has no AOT caches
      */
     public static ReleasedBuild require() throws MissingToolException, IOException {
-        String folder = System.getenv(FOLDER);
+        String folder = System.getenv(FOLDER_VARIABLE);
         if (folder == null) {
             throw missing();
         }
@@ -69,6 +69,6 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
     private static MissingToolException missing() {
         return new MissingToolException(
                 "%s names no trained release (check out %s in another folder, and run ./dao train there)"
-                        .formatted(FOLDER, COMMIT));
+                        .formatted(FOLDER_VARIABLE, COMMIT));
     }
 }

@@ -46,7 +46,7 @@ final class FaultRun {
     }
 
     /** Returns the platform, after restarting it with fault-free settings if necessary. */
-    TemporaryPlatform healthy() {
+    TemporaryPlatform ensureHealthy() {
         if (!isHealthy) {
             restart(UnaryOperator.identity());
             isHealthy = true;
@@ -104,7 +104,7 @@ final class FaultRun {
     private LoadResult load(Duration time) {
         long from = sent;
         sent += Math.round(RATE * time.toSeconds());
-        return OpenLoop.once(platform.gateway(), RATE, time, n -> workload.request(from + n));
+        return OpenLoop.runOnce(platform.gateway(), RATE, time, n -> workload.request(from + n));
     }
 
     private static void write(Path folder, String name, Instant startedAt, LoadResult load)

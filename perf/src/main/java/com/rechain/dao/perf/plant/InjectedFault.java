@@ -52,30 +52,30 @@ enum InjectedFault {
     AutoCloseable inject(FaultRun run) throws IOException, SQLException {
         StartFaults start = run.startFaults();
         return switch (this) {
-            case DROPPED_INDEX -> DatabaseFaults.droppedIndex(run.healthy().backing().primary());
+            case DROPPED_INDEX -> DatabaseFaults.dropIndex(run.ensureHealthy().backing().primary());
             case ROW_LOCK_HOTSPOT ->
-                    DatabaseFaults.lockedCounters(
-                            run.healthy().backing().primary(),
+                    DatabaseFaults.lockCounters(
+                            run.ensureHealthy().backing().primary(),
                             run.proposals().subList(0, MOST_VOTED));
-            case SLOW_REPLICA -> DatabaseFaults.delayed(run.healthy().backing().replica());
-            case CACHE_COLD -> ServerFaults.emptyCaches(run.healthy());
+            case SLOW_REPLICA -> DatabaseFaults.delayReplication(run.ensureHealthy().backing().replica());
+            case CACHE_COLD -> ServerFaults.emptyCaches(run.ensureHealthy());
             case REDIS_SLOW ->
-                    ServerFaults.stuttering((ProcessServer) run.healthy().backing().redis());
+                    ServerFaults.stutter((ProcessServer) run.ensureHealthy().backing().redis());
             case CPU_QUOTA ->
-                    CpuQuota.of(QUOTA_CORES).with(run.healthy().pids(VOTING_SERVICE).getFirst());
-            case N_PLUS_ONE -> start.inCode(CodeFault.N_PLUS_ONE, VOTING_SERVICE, 1);
-            case CPU_BURN -> start.inCode(CodeFault.CPU_BURN, PROPOSAL_SERVICE, 1);
-            case ALLOCATION_STORM -> start.inCode(CodeFault.ALLOCATION_STORM, PROPOSAL_SERVICE, 1);
-            case LEAK -> start.inCode(CodeFault.LEAK, PROPOSAL_SERVICE, 1);
-            case ONE_INSTANCE_SLOW -> start.inCode(CodeFault.DELAY, PROPOSAL_SERVICE, 2);
+                    CpuQuota.create(QUOTA_CORES).addProcess(run.ensureHealthy().pids(VOTING_SERVICE).getFirst());
+            case N_PLUS_ONE -> start.injectIntoCode(CodeFault.N_PLUS_ONE, VOTING_SERVICE, 1);
+            case CPU_BURN -> start.injectIntoCode(CodeFault.CPU_BURN, PROPOSAL_SERVICE, 1);
+            case ALLOCATION_STORM -> start.injectIntoCode(CodeFault.ALLOCATION_STORM, PROPOSAL_SERVICE, 1);
+            case LEAK -> start.injectIntoCode(CodeFault.LEAK, PROPOSAL_SERVICE, 1);
+            case ONE_INSTANCE_SLOW -> start.injectIntoCode(CodeFault.DELAY, PROPOSAL_SERVICE, 2);
             case POOL_OF_ONE ->
-                    start.configured(
+                    start.restartWith(
                             VOTING_SERVICE, Map.of("DAO_DB_POOL", "1", "DAO_DB_REPLICA_POOL", "1"));
             case CACHE_OFF ->
-                    start.configured(
+                    start.restartWith(
                             PROPOSAL_SERVICE, Map.of("DAO_PROPOSAL_CACHE_MAXIMUM_BYTES", "1"));
             case TTL_ZERO -> {
-                start.configured(PROPOSAL_SERVICE, Map.of("DAO_PROPOSAL_CACHE_TTL", "PT0.001S"));
+                start.restartWith(PROPOSAL_SERVICE, Map.of("DAO_PROPOSAL_CACHE_TTL", "PT0.001S"));
                 // Flush the caches: older entries keep their TTL and would hide the fault.
                 yield ServerFaults.emptyCaches(start.platform());
             }

@@ -51,7 +51,7 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
 
     private Connection connect(Database database, Schema schema, SchemaRole role)
             throws SQLException {
-        Account account = role.in(schema, backing.secrets());
+        Account account = role.accountIn(schema, backing.secrets());
         return DriverManager.getConnection(
                 database.jdbcUrl(schema) + OPTIONS, account.name(), account.password());
     }

@@ -26,7 +26,7 @@ public final class Platforms {
             return TemporaryPlatform.start(root, "lab", change, progress);
         }
         URI gateway = gateway(url);
-        requireAnswer(gateway);
+        requireGateway(gateway);
         return RunningPlatform.isAt(root, gateway)
                 ? new RunningPlatform(root, gateway)
                 : new RemotePlatform(gateway, System.getenv());
@@ -47,7 +47,7 @@ public final class Platforms {
                 "--url takes an address such as http://127.0.0.1:8080, not %s.".formatted(url));
     }
 
-    private static void requireAnswer(URI gateway) {
+    private static void requireGateway(URI gateway) {
         try {
             int status = ApiClient.of(gateway).get("/api/v1/proposals?limit=1").status();
             if (status != 200) {

@@ -48,7 +48,7 @@ public final class Space {
     }
 
     /** Creates the space of an ERC-20 token, and waits until the token's holders are indexed. */
-    public static Space ofToken(ApiClient anonymous, String slug, DemoToken token) {
+    public static Space createForToken(ApiClient anonymous, String slug, DemoToken token) {
         Map<String, ?> rule =
                 Map.of(
                         "chainId",
@@ -69,10 +69,10 @@ public final class Space {
 
     private static Space create(ApiClient anonymous, String slug, Map<String, ?> fields) {
         SignedIn owner = SignedIn.register(anonymous, slug + "-owner", PASSWORD);
-        Map<String, Object> wanted = new HashMap<>(fields);
-        wanted.putAll(Map.of("slug", slug, "about", "Load", "visibility", "PUBLIC"));
-        Reply made = owner.api().post("/api/v1/spaces", wanted).orFail();
-        return new Space(anonymous, slug, owner, UUID.fromString(made.text("id")));
+        Map<String, Object> request = new HashMap<>(fields);
+        request.putAll(Map.of("slug", slug, "about", "Load", "visibility", "PUBLIC"));
+        Reply created = owner.api().post("/api/v1/spaces", request).orFail();
+        return new Space(anonymous, slug, owner, UUID.fromString(created.text("id")));
     }
 
     public UUID id() {
@@ -88,7 +88,7 @@ public final class Space {
     }
 
     /** Registers {@code count} members and lets them join. */
-    public List<SignedIn> members(int count) {
+    public List<SignedIn> registerMembers(int count) {
         return Parallel.map(
                 IntStream.range(0, count).boxed().toList(),
                 number -> join(SignedIn.register(anonymous, handle(slug, number), PASSWORD)));

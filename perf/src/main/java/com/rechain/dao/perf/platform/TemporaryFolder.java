@@ -16,7 +16,7 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
     }
 
     /** Deletes everything except one subfolder. */
-    public void closeBut(String kept) {
+    public void deleteAllExcept(String kept) {
         Path rest = path.resolve(kept);
         deleteIf(file -> !file.startsWith(rest) && !rest.startsWith(file));
     }

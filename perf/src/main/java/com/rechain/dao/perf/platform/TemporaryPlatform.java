@@ -43,7 +43,7 @@ public final class TemporaryPlatform implements LocalPlatform {
     private final TemporaryFolder state;
     private final EmbeddedBacking backing;
     private final FleetSettings settings;
-    private final Thread closing;
+    private final Thread shutdownHook;
     private Fleet fleet;
 
     /** Derives the settings from the defaults. Called before the backing servers start. */
@@ -54,14 +54,14 @@ public final class TemporaryPlatform implements LocalPlatform {
 
     private TemporaryPlatform(Path root, TemporaryFolder state, Settings settings) {
         this.state = state;
-        closing = new Thread(() -> stop(state::close));
+        shutdownHook = new Thread(() -> stop(state::close));
         backing =
                 new EmbeddedBacking(
                         state.path(),
                         BackingPorts.free(),
                         new Binaries(new Workspace(root).binaries()));
         FleetSettings usual =
-                FleetSettings.of(root, state.path(), keptPorts())
+                FleetSettings.of(root, state.path(), stablePorts())
                         .withoutRateLimits()
                         .withVariable(
                                 ServiceName.USER_SERVICE, "DAO_TOKENS_LIFETIME", TOKEN_LIFETIME);
@@ -91,13 +91,13 @@ public final class TemporaryPlatform implements LocalPlatform {
                         .formatted(name, ProcessHandle.current().pid(), STARTED.incrementAndGet());
         TemporaryFolder state = new TemporaryFolder(new Workspace(root).state().resolve(unique));
         TemporaryPlatform platform = new TemporaryPlatform(root, state, settings);
-        Runtime.getRuntime().addShutdownHook(platform.closing);
+        Runtime.getRuntime().addShutdownHook(platform.shutdownHook);
         try {
             platform.backing.start(progress);
             platform.fleet.start(progress);
         } catch (RuntimeException e) {
             // The exception names a log file, so keep the logs.
-            platform.close(() -> state.closeBut(LOGS));
+            platform.close(() -> state.deleteAllExcept(LOGS));
             throw e;
         }
         return platform;
@@ -146,7 +146,7 @@ public final class TemporaryPlatform implements LocalPlatform {
      * @param change applied to the platform's settings for this instance only
      */
     public ServiceInstance startAnother(ServiceName service, UnaryOperator<FleetSettings> change) {
-        ServiceInstance another = fleet.another(service, change.apply(settings));
+        ServiceInstance another = fleet.prepareExtraInstance(service, change.apply(settings));
         another.server().start();
         another.server().awaitReady(START_LIMIT);
         return another;
@@ -205,23 +205,23 @@ public final class TemporaryPlatform implements LocalPlatform {
         close(state::close);
     }
 
-    private void close(Runnable tidying) {
-        stop(tidying);
+    private void close(Runnable cleanup) {
+        stop(cleanup);
         try {
-            Runtime.getRuntime().removeShutdownHook(closing);
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException _) {
             // The JVM is shutting down, and everything has been stopped.
         }
     }
 
-    private synchronized void stop(Runnable tidying) {
+    private synchronized void stop(Runnable cleanup) {
         fleet.close();
         backing.close();
-        tidying.run();
+        cleanup.run();
     }
 
     /** Keeps ports the same across restarts, because proxies need to know them in advance. */
-    private static PortPlan keptPorts() {
+    private static PortPlan stablePorts() {
         Map<String, InstancePorts> known = new ConcurrentHashMap<>();
         PortPlan free = PortPlan.free();
         return (service, index) ->

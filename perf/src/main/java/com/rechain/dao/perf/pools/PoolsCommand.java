@@ -21,35 +21,35 @@ import picocli.CommandLine.Command;
 @Command(name = "pools", description = "Measures connection pools with 1 to 32 connections.")
 public final class PoolsCommand implements PerfCommand {
     private static final int[] SIZES = {1, 2, 4, 8, 16, 32};
-    private static final Duration EACH = Duration.ofSeconds(4);
+    private static final Duration TIME_PER_SIZE = Duration.ofSeconds(4);
     private static final int BATCH = 30;
     private static final String TEMPORARY_SCHEMA = "pool_curve";
 
     @Override
     public int run(Path root) throws SQLException, InterruptedException {
         PlatformDatabases target = PlatformDatabases.running(root);
-        print(
+        measureAndPrint(
                 "uncached lists",
-                new PoolBenchmark(PoolWorkload.listMiss(), EACH),
+                new PoolBenchmark(PoolWorkload.listMiss(), TIME_PER_SIZE),
                 () -> target.replica(Schema.PROPOSALS));
         Database primary = target.backing().primary();
         PoolWorkload.prepareVotes(Sql.on(primary));
-        print(
+        measureAndPrint(
                 "votes in batches of 30",
-                new PoolBenchmark(PoolWorkload.votes(BATCH), EACH),
-                () -> temporarySchema(primary));
+                new PoolBenchmark(PoolWorkload.votes(BATCH), TIME_PER_SIZE),
+                () -> connectToTemporarySchema(primary));
         Sql.on(primary).execute("DROP DATABASE " + TEMPORARY_SCHEMA);
         return 0;
     }
 
-    private static Connection temporarySchema(Database primary) throws SQLException {
+    private static Connection connectToTemporarySchema(Database primary) throws SQLException {
         String url =
                 "jdbc:mysql://%s/%s?sslMode=DISABLED&allowPublicKeyRetrieval=true&rewriteBatchedStatements=true"
                         .formatted(primary.server().address(), TEMPORARY_SCHEMA);
         return DriverManager.getConnection(url, primary.admin().name(), primary.admin().password());
     }
 
-    private static void print(String what, PoolBenchmark curve, Sql.Opener opener)
+    private static void measureAndPrint(String what, PoolBenchmark curve, Sql.Opener opener)
             throws SQLException, InterruptedException {
         System.out.printf("%n%s, 64 callers%n", what);
         System.out.printf(

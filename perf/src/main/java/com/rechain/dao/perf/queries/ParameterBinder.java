@@ -36,18 +36,18 @@ final class ParameterBinder {
         return values;
     }
 
-    private @Nullable Object value(Compared with, String recorded, Map<String, String> tables) {
-        if (with.operator().equals("AGAINST")) {
+    private @Nullable Object value(Compared comparison, String recorded, Map<String, String> tables) {
+        if (comparison.operator().equals("AGAINST")) {
             return SEARCHED;
         }
-        Optional<String> table = table(with, tables);
+        Optional<String> table = table(comparison, tables);
         boolean looksUp =
                 recorded.startsWith("bytes:")
                         || (recorded.startsWith("text:")
-                                && table.filter(name -> samples.isSelective(name, with.name()))
+                                && table.filter(name -> samples.isSelective(name, comparison.name()))
                                         .isPresent());
         if (looksUp && table.isPresent()) {
-            Object stored = samples.value(table.get(), with.name());
+            Object stored = samples.value(table.get(), comparison.name());
             if (stored != null) {
                 return stored;
             }
@@ -56,12 +56,12 @@ final class ParameterBinder {
     }
 
     /** The largest table of the statement that may have the column. */
-    private Optional<String> table(Compared with, Map<String, String> tables) {
-        String named = tables.get(with.qualifier());
-        boolean everywhere = with.name().endsWith("_id") || named == null;
+    private Optional<String> table(Compared comparison, Map<String, String> tables) {
+        String named = tables.get(comparison.qualifier());
+        boolean everywhere = comparison.name().endsWith("_id") || named == null;
         return tables.values().stream()
                 .filter(name -> everywhere || name.equals(named))
-                .filter(name -> samples.has(name, with.name()))
+                .filter(name -> samples.has(name, comparison.name()))
                 .max(Comparator.comparing(name -> samples.sizes().getOrDefault(name, 0L)));
     }
 

@@ -13,10 +13,10 @@ import java.util.TreeSet;
  */
 record QueryPlan(List<Step> steps, Map<String, String> tables) {
     /** For smaller tables a scan is the best plan. */
-    static final long SMALL = 100;
+    static final long MAX_SCANNABLE_ROWS = 100;
 
     /** A list of proposals may read a few partitions, but no statement should read all. */
-    private static final int MANY = 8;
+    private static final int MAX_PARTITIONS = 8;
 
     QueryPlan {
         steps = List.copyOf(steps);
@@ -37,7 +37,7 @@ record QueryPlan(List<Step> steps, Map<String, String> tables) {
         for (Step step : steps) {
             String table = tables.getOrDefault(step.table(), step.table());
             long rows = sizes.getOrDefault(table, 0L);
-            boolean big = rows > SMALL;
+            boolean big = rows > MAX_SCANNABLE_ROWS;
             if (big && step.access().equalsIgnoreCase("ALL")) {
                 findings.add("full scan of " + table);
             }
@@ -45,7 +45,7 @@ record QueryPlan(List<Step> steps, Map<String, String> tables) {
                 findings.add("full scan of index %s of %s".formatted(step.key(), table));
             }
             int parts = step.partitions().isEmpty() ? 1 : step.partitions().split(",", -1).length;
-            if (parts > MANY) {
+            if (parts > MAX_PARTITIONS) {
                 findings.add("%d partitions of %s".formatted(parts, table));
             }
             if (step.extra().contains("filesort")) {

@@ -75,7 +75,7 @@ public final class QueryReview {
                 out.printf("FAILED   %s%n         %s%n", statement.title(), e.getMessage());
             }
         }
-        unused(samples, used);
+        printUnusedIndexes(samples, used);
     }
 
     private void print(RecordedStatement statement, Outcome outcome, SchemaSamples samples) {
@@ -103,7 +103,7 @@ public final class QueryReview {
     }
 
     /** Prints the indexes that no plan used and that enforce no constraint. */
-    private void unused(SchemaSamples samples, TreeSet<String> used) {
+    private void printUnusedIndexes(SchemaSamples samples, TreeSet<String> used) {
         for (Index index : samples.indexes()) {
             if (!index.unique()
                     && !samples.isForForeignKey(index)

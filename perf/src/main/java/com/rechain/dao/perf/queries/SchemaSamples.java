@@ -20,7 +20,7 @@ final class SchemaSamples {
     private final Map<String, Long> sizes = new HashMap<>();
     private final Map<String, List<Index>> indexes = new HashMap<>();
     private final Map<String, Map<String, Object>> rows = new HashMap<>();
-    private final Set<String> referring = new HashSet<>();
+    private final Set<String> foreignKeyColumns = new HashSet<>();
 
     /**
      * An index.
@@ -57,7 +57,7 @@ final class SchemaSamples {
 
     /** Whether a foreign key needs the index. */
     boolean isForForeignKey(Index index) {
-        return referring.contains(index.table() + "." + index.columns().getFirst());
+        return foreignKeyColumns.contains(index.table() + "." + index.columns().getFirst());
     }
 
     /** Whether an index begins with the column and has many different values. */
@@ -82,7 +82,7 @@ final class SchemaSamples {
                 SELECT table_name, column_name FROM information_schema.key_column_usage
                 WHERE table_schema = DATABASE() AND referenced_table_name IS NOT NULL AND ordinal_position = 1\
                 """;
-        schema.each(sql, row -> referring.add(row.getString(1) + "." + row.getString(2)));
+        schema.each(sql, row -> foreignKeyColumns.add(row.getString(1) + "." + row.getString(2)));
     }
 
     private void add(ResultSet row) throws SQLException {
@@ -110,13 +110,13 @@ final class SchemaSamples {
         if (key.size() < 2) {
             return first(schema, "SELECT * FROM %s LIMIT 1 OFFSET %d".formatted(table, size / 2));
         }
-        String most =
+        String largestGroup =
                 "(SELECT %1$s FROM %2$s GROUP BY %1$s ORDER BY COUNT(*) DESC LIMIT 1)"
                         .formatted(key.getFirst(), table);
         return first(
                 schema,
                 "SELECT t.* FROM %2$s t JOIN %3$s largest ON largest.%1$s = t.%1$s LIMIT 1"
-                        .formatted(key.getFirst(), table, most));
+                        .formatted(key.getFirst(), table, largestGroup));
     }
 
     private static Map<String, Object> first(Sql schema, String sql) {

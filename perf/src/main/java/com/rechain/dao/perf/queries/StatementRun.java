@@ -42,13 +42,13 @@ final class StatementRun {
     Outcome run(RecordedStatement statement, List<@Nullable Object> values) throws SQLException {
         try {
             QueryPlan plan = plan(statement, values);
-            long before = examined();
-            long overhead = examined() - before;
-            long start = examined();
+            long before = rowsExamined();
+            long overhead = rowsExamined() - before;
+            long start = rowsExamined();
             long started = System.nanoTime();
-            long found = found(statement.sql(), values);
+            long found = executeAndCountRows(statement.sql(), values);
             double millis = (System.nanoTime() - started) / 1e6;
-            return new Outcome(plan, Math.max(0, examined() - start - overhead), found, millis);
+            return new Outcome(plan, Math.max(0, rowsExamined() - start - overhead), found, millis);
         } finally {
             connection.rollback();
         }
@@ -85,7 +85,7 @@ final class StatementRun {
         return new QueryPlan(steps, Placeholders.tables(statement.sql()));
     }
 
-    private long found(String sql, List<@Nullable Object> values) throws SQLException {
+    private long executeAndCountRows(String sql, List<@Nullable Object> values) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setQueryTimeout(MAX_SECONDS);
             bind(statement, values);
@@ -102,7 +102,7 @@ final class StatementRun {
         }
     }
 
-    private long examined() throws SQLException {
+    private long rowsExamined() throws SQLException {
         long sum = 0;
         try (Statement statement = connection.createStatement();
                 ResultSet row =

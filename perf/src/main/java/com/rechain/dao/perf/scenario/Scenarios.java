@@ -57,7 +57,7 @@ public final class Scenarios {
         }
     }
 
-    public LoadCase cell(TestType type, Scenario scenario, Scale scale) {
+    public LoadCase loadCase(TestType type, Scenario scenario, Scale scale) {
         ScenarioFile.Entry entry = at(at(file.cells(), scenario), type);
         int rate = at(entry.rate(), scale);
         List<Phase> phases =
@@ -85,7 +85,7 @@ public final class Scenarios {
         for (TestType type : TestType.values()) {
             for (Scale scale : Scale.values()) {
                 for (Scenario scenario : Scenario.values()) {
-                    Optional<String> fault = contradiction(cell(type, scenario, scale));
+                    Optional<String> fault = contradiction(loadCase(type, scenario, scale));
                     if (fault.isPresent()) {
                         return fault;
                     }
@@ -142,12 +142,12 @@ public final class Scenarios {
         }
         int members = cell.data().voters();
         double megabytes = cell.intended() * picture.megabytes();
-        long most = Math.min(MEGABYTES_PER_SPACE, (long) members * MEGABYTES_PER_PERSON);
-        return megabytes <= most
+        long maxMegabytes = Math.min(MEGABYTES_PER_SPACE, (long) members * MEGABYTES_PER_PERSON);
+        return megabytes <= maxMegabytes
                 ? Optional.empty()
                 : Optional.of(
                         "%s uploads %.0f MB, and %d members of a space can upload only %d MB a day"
-                                .formatted(where, megabytes, members, most));
+                                .formatted(where, megabytes, members, maxMegabytes));
     }
 
     private static JsonNode tree(Path yaml) {

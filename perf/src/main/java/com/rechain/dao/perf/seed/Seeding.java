@@ -58,12 +58,12 @@ public final class Seeding {
         SeedLayout layout = new SeedLayout(size);
         requireNotSeeded();
         long started = System.nanoTime();
-        String secret = secret();
+        String secret = registerPasswordOwner();
         long checksum;
-        try (ExecutorService two = Executors.newFixedThreadPool(2)) {
-            Future<Long> voting = two.submit(() -> voting(layout));
-            Future<Long> others = two.submit(() -> users(layout, secret) * 31 + proposals(layout));
-            progress(voting, others, started);
+        try (ExecutorService executor = Executors.newFixedThreadPool(2)) {
+            Future<Long> voting = executor.submit(() -> writeVoting(layout));
+            Future<Long> others = executor.submit(() -> writeUsers(layout, secret) * 31 + writeProposals(layout));
+            printProgressUntilDone(voting, others, started);
             checksum = voting.get() * 961 + others.get();
         } catch (ExecutionException e) {
             throw new SQLException("seeding failed: " + e.getMessage(), e);
@@ -77,7 +77,7 @@ public final class Seeding {
         return checksum;
     }
 
-    private long voting(SeedLayout layout) throws SQLException {
+    private long writeVoting(SeedLayout layout) throws SQLException {
         try (Inserts inserts = Inserts.into(target, Schema.VOTING, rows)) {
             try (VotingRows voting = new VotingRows(layout, inserts, new SeededOutcomes(layout))) {
                 voting.write();
@@ -86,15 +86,15 @@ public final class Seeding {
         }
     }
 
-    private long users(SeedLayout layout, String secret) throws SQLException {
+    private long writeUsers(SeedLayout layout, String secret) throws SQLException {
         try (Inserts inserts = Inserts.into(target, Schema.USERS, rows)) {
-            inserts.variable("secret", secret);
+            inserts.setVariable("secret", secret);
             new UserRows(layout, inserts).write();
             return inserts.checksum();
         }
     }
 
-    private long proposals(SeedLayout layout) throws SQLException {
+    private long writeProposals(SeedLayout layout) throws SQLException {
         try (Inserts inserts = Inserts.into(target, Schema.PROPOSALS, rows)) {
             new ProposalRows(layout, inserts, new SeededOutcomes(layout)).write();
             return inserts.checksum();
@@ -110,14 +110,14 @@ public final class Seeding {
         }
     }
 
-    private String secret() {
+    private String registerPasswordOwner() {
         SignedIn passwordOwner = SignedIn.register(target.anonymous(), PASSWORD_OWNER, PASSWORD);
         String select =
                 "SELECT secret FROM credential WHERE kind = 'PASSWORD' AND issuer = '' AND subject = ?";
         return target.sql(Schema.USERS).texts(select, passwordOwner.id().toString()).getFirst();
     }
 
-    private void progress(Future<?> one, Future<?> other, long started) {
+    private void printProgressUntilDone(Future<?> one, Future<?> other, long started) {
         long next = started + Duration.ofSeconds(10).toNanos();
         while (!one.isDone() || !other.isDone()) {
             LockSupport.parkNanos(POLL_NANOS);

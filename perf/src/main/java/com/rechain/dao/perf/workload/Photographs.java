@@ -35,7 +35,7 @@ public final class Photographs {
     private static final short PROFILE_MARKER = (short) 0xffe2;
 
     /** An EXIF segment whose orientation tag rotates the picture 90 degrees clockwise. */
-    private static final byte[] HELD_UPRIGHT =
+    private static final byte[] EXIF_ROTATION =
             HexFormat.of()
                     .parseHex(
                             "ffe10022457869660000" // the segment's marker, length and name
@@ -47,7 +47,7 @@ public final class Photographs {
 
     /** A JPEG as a phone stores it: 12 megapixels, about 5 MB, with an EXIF rotation. */
     public static byte[] original(long seed) {
-        return with(HELD_UPRIGHT, jpeg(LandscapePainter.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
+        return withSegment(EXIF_ROTATION, jpeg(LandscapePainter.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class Photographs {
                 RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
         pen.drawImage(original, turn, null);
         pen.dispose();
-        return with(srgbProfile(), jpeg(upright, SENT_QUALITY));
+        return withSegment(srgbProfile(), jpeg(upright, SENT_QUALITY));
     }
 
     /**
@@ -81,7 +81,7 @@ public final class Photographs {
                 .array();
     }
 
-    private static byte[] with(byte[] segment, byte[] jpeg) {
+    private static byte[] withSegment(byte[] segment, byte[] jpeg) {
         return ByteBuffer.allocate(jpeg.length + segment.length)
                 .put(jpeg, 0, START_OF_IMAGE)
                 .put(segment)

@@ -35,9 +35,9 @@ public final class WorkloadSetup {
     }
 
     /** Creates the space, its members, their proposals, and a ballot of each member on each. */
-    public static Workload at(URI gateway) {
+    public static Workload create(URI gateway) {
         Space space = Space.create(ApiClient.of(gateway), SLUG, "Plants");
-        List<String> tokens = space.members(MEMBERS).stream().map(SignedIn::accessToken).toList();
+        List<String> tokens = space.registerMembers(MEMBERS).stream().map(SignedIn::accessToken).toList();
         Workload workload = new Workload(tokens, space.id(), space.openProposals(PROPOSALS));
         castAll(gateway, workload);
         return workload;
@@ -50,6 +50,6 @@ public final class WorkloadSetup {
     private static void castAll(URI gateway, Workload workload) {
         long all = (long) workload.tokens().size() * workload.proposals().size();
         Duration time = Duration.ofMillis(Math.round(all / BALLOTS_PER_SECOND * 1e3));
-        OpenLoop.once(gateway, BALLOTS_PER_SECOND, time, workload::firstBallot);
+        OpenLoop.runOnce(gateway, BALLOTS_PER_SECOND, time, workload::firstBallot);
     }
 }

@@ -25,15 +25,15 @@ class LabPlanTest {
     @BeforeEach
     void twoCells() {
         Scenarios scenarios = Scenarios.read(Path.of("scenarios.yaml"));
-        registration = scenarios.cell(TestType.BASELINE, Scenario.REGISTRATION, Scale.CI);
-        voting = scenarios.cell(TestType.BASELINE, Scenario.VOTING, Scale.CI);
+        registration = scenarios.loadCase(TestType.BASELINE, Scenario.REGISTRATION, Scale.CI);
+        voting = scenarios.loadCase(TestType.BASELINE, Scenario.VOTING, Scale.CI);
     }
 
     @Test
     void onlyK6RunsVisits() {
         LoadCase visits =
                 Scenarios.read(Path.of("scenarios.yaml"))
-                        .cell(TestType.BASELINE, Scenario.VISITS, Scale.CI);
+                        .loadCase(TestType.BASELINE, Scenario.VISITS, Scale.CI);
 
         assertThat(LabPlan.full(List.of(visits), tools).steps())
                 .containsExactly(new Step(visits, tools.getFirst()));

@@ -32,6 +32,6 @@ class LabTest {
     }
 
     private static LoadCase cell(TestType type, Scenario scenario, Scale scale) {
-        return SCENARIOS.cell(type, scenario, scale);
+        return SCENARIOS.loadCase(type, scenario, scale);
     }
 }

@@ -21,7 +21,7 @@ public final class SampleRun {
     private static final long BEGIN = 1_800_000_000_000L;
 
     private final Scenarios scenarios = Scenarios.read(Path.of("scenarios.yaml"));
-    private final LoadCase cell = scenarios.cell(TestType.BASELINE, Scenario.VOTING, Scale.CI);
+    private final LoadCase cell = scenarios.loadCase(TestType.BASELINE, Scenario.VOTING, Scale.CI);
     private final RunFolder folder;
 
     public SampleRun(Path path) throws IOException {
@@ -49,7 +49,7 @@ public final class SampleRun {
         Files.writeString(folder.timeline(), second(0) + second(1) + second(2));
         RunSummary summary =
                 new RunSummarizer(scenarios, cell, folder)
-                        .sum(
+                        .summarize(
                                 "k6",
                                 Instant.ofEpochMilli(BEGIN),
                                 requests,

@@ -91,7 +91,7 @@ class OpenLoopTest {
                     exchange.sendResponseHeaders(202, -1);
                     exchange.close();
                 });
-        load.relax();
+        load.allowLateSends();
 
         LoadResult result =
                 load.run(
@@ -100,7 +100,7 @@ class OpenLoopTest {
                         _ ->
                                 PlannedRequest.get("/first")
                                         .andThen(first ->
-                                                load.follow(PlannedRequest.get(first.body()))));
+                                                load.sendExtra(PlannedRequest.get(first.body()))));
 
         assertThat(result.sent()).isEqualTo(5);
         assertThat(result.statuses()).isEqualTo(Map.of(201, 5L, 202, 5L));

@@ -14,7 +14,7 @@ class ModelTest {
     void oneServerMatchesTheTextbook() {
         ErlangC half = new ErlangC(1, 0.5);
 
-        assertThat(half.waits()).isCloseTo(0.5, within(1e-12));
+        assertThat(half.waitProbability()).isCloseTo(0.5, within(1e-12));
         assertThat(half.meanWait()).isCloseTo(1.0, within(1e-12));
     }
 
@@ -29,7 +29,7 @@ class ModelTest {
     @Test
     void anOverloadedQueueWaitsForever() {
         assertThat(new ErlangC(2, 2).meanWait()).isInfinite();
-        assertThat(new ErlangC(2, 2).waits()).isEqualTo(1);
+        assertThat(new ErlangC(2, 2).waitProbability()).isEqualTo(1);
     }
 
     @Test

@@ -45,7 +45,7 @@ class TimelineTest {
 
         assertThat(window.delta("unknown", "nothing")).isZero();
         assertThat(window.mean("voting-service-1", "nothing")).isZero();
-        assertThat(window.timed("voting-service-1", "nothing")).isZero();
+        assertThat(window.timerMean("voting-service-1", "nothing")).isZero();
     }
 
     @Test

@@ -35,7 +35,7 @@ class TemporaryFolderTest {
 
     @Test
     void oneSubfolderCanBeKept() {
-        temporary.closeBut("logs");
+        temporary.deleteAllExcept("logs");
 
         assertThat(path.resolve("logs").resolve("gateway.log")).hasContent("ready");
         assertThat(path.resolve("data")).doesNotExist();

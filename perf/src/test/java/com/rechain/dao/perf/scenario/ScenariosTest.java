@@ -24,7 +24,7 @@ class ScenariosTest {
         for (TestType type : TestType.values()) {
             for (Scenario scenario : Scenario.values()) {
                 for (Scale scale : Scale.values()) {
-                    LoadCase cell = scenarios.cell(type, scenario, scale);
+                    LoadCase cell = scenarios.loadCase(type, scenario, scale);
                     assertThat(cell.intended()).isPositive();
                     assertThat(cell.peak()).isPositive();
                 }
@@ -46,7 +46,7 @@ class ScenariosTest {
         int seconds = 0;
         for (TestType type : TestType.values()) {
             for (Scenario scenario : Scenario.values()) {
-                seconds += scenarios.cell(type, scenario, Scale.CI).seconds();
+                seconds += scenarios.loadCase(type, scenario, Scale.CI).seconds();
             }
         }
 
@@ -56,7 +56,7 @@ class ScenariosTest {
     @Test
     void aSpikeIsTenTimesTheRateWithinASecond() {
         LoadCase spike =
-                Scenarios.read(COMMITTED).cell(TestType.SPIKE, Scenario.VOTING, Scale.FULL);
+                Scenarios.read(COMMITTED).loadCase(TestType.SPIKE, Scenario.VOTING, Scale.FULL);
 
         assertThat(spike.phases())
                 .containsExactly(
@@ -72,7 +72,7 @@ class ScenariosTest {
     @Test
     void theRatesOfAllSecondsAddUp() {
         LoadCase spike =
-                Scenarios.read(COMMITTED).cell(TestType.SPIKE, Scenario.VOTING, Scale.LOCAL);
+                Scenarios.read(COMMITTED).loadCase(TestType.SPIKE, Scenario.VOTING, Scale.LOCAL);
 
         double sum = IntStream.range(0, spike.seconds()).mapToDouble(spike::intendedIn).sum();
 
@@ -159,7 +159,7 @@ class ScenariosTest {
         for (Scale scale : Scale.values()) {
             double megabytesOfEach = 0;
             for (TestType type : TestType.values()) {
-                LoadCase cell = scenarios.cell(type, Scenario.UPLOAD, scale);
+                LoadCase cell = scenarios.loadCase(type, Scenario.UPLOAD, scale);
                 double megabytes = cell.intended() * cell.data().picture().megabytes();
                 megabytesOfEach += 3 * megabytes / cell.data().voters();
             }

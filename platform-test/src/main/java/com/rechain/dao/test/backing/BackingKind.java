@@ -16,8 +16,8 @@ enum BackingKind {
     /** As child processes; needs only artifacts from Maven. */
     EMBEDDED {
         @Override
-        BackingServices start(Consumer<String> described) {
-            return EmbeddedLauncher.start(described);
+        BackingServices start(Consumer<String> descriptionSink) {
+            return EmbeddedLauncher.start(descriptionSink);
         }
 
         @Override
@@ -28,8 +28,8 @@ enum BackingKind {
     /** In containers with the images of production; needs Docker. */
     CONTAINERS {
         @Override
-        BackingServices start(Consumer<String> described) {
-            return ContainerLauncher.start(described);
+        BackingServices start(Consumer<String> descriptionSink) {
+            return ContainerLauncher.start(descriptionSink);
         }
 
         @Override
@@ -40,8 +40,8 @@ enum BackingKind {
     /** On a sharded database, through the vtgate at VITESS_URL. Only for the voting schema. */
     VITESS {
         @Override
-        BackingServices start(Consumer<String> described) {
-            return VitessLauncher.start(described);
+        BackingServices start(Consumer<String> descriptionSink) {
+            return VitessLauncher.start(descriptionSink);
         }
 
         @Override
@@ -74,7 +74,7 @@ enum BackingKind {
     }
 
     /** Starts the services, and gives the callback a description for {@link #attach}. */
-    abstract BackingServices start(Consumer<String> described);
+    abstract BackingServices start(Consumer<String> descriptionSink);
 
     abstract BackingServices attach(String description);
 }

@@ -66,9 +66,9 @@ public final class BackingServicesResource implements QuarkusTestResourceLifecyc
 
     private static Map<String, String> database(BackingServices backing, Schema schema) {
         Secrets secrets = backing.secrets();
-        Account owner = SchemaRole.OWNER.in(schema, secrets);
-        Account app = SchemaRole.APP.in(schema, secrets);
-        Account read = SchemaRole.READ.in(schema, secrets);
+        Account owner = SchemaRole.OWNER.accountIn(schema, secrets);
+        Account app = SchemaRole.APP.accountIn(schema, secrets);
+        Account read = SchemaRole.READ.accountIn(schema, secrets);
         Map<String, String> config = new LinkedHashMap<>();
         config.put("DAO_DB_PRIMARY_URL", backing.primary().jdbcUrl(schema));
         config.put("DAO_DB_USERNAME", app.name());

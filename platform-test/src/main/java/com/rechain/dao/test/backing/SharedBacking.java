@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedBacking {
     private static final String RUNNING = "dao.test.backing.running";
-    private static @Nullable BackingServices held;
+    private static @Nullable BackingServices instance;
     private static @Nullable RuntimeException failure;
 
     private SharedBacking() {}
@@ -21,10 +21,10 @@ public final class SharedBacking {
             // Fail fast instead of trying to start them again for every test.
             throw new IllegalStateException("The backing services did not start", failure);
         }
-        if (held == null) {
-            held = startOrAttach();
+        if (instance == null) {
+            instance = startOrAttach();
         }
-        return held;
+        return instance;
     }
 
     private static BackingServices startOrAttach() {

@@ -22,7 +22,7 @@ public final class ProviderProxy implements AutoCloseable {
         this.stop = stop;
     }
 
-    public static ProviderProxy before(LocalChain chain) {
+    public static ProviderProxy inFrontOf(LocalChain chain) {
         HttpStub server = HttpStub.start(new Provider(chain)::handle);
         return new ProviderProxy(server.url() + "/v3/" + SECRET, server::close);
     }

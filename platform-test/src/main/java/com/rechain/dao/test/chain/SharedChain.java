@@ -14,13 +14,13 @@ public final class SharedChain {
 
     private static final String RUNNING = "dao.test.chain.running";
 
-    private static @Nullable LocalChain held;
+    private static @Nullable LocalChain instance;
 
     private SharedChain() {}
 
     public static synchronized LocalChain get() {
-        if (held == null) {
-            held =
+        if (instance == null) {
+            instance =
                     new LocalChain(
                             once(
                                     RUNNING,
@@ -29,7 +29,7 @@ public final class SharedChain {
                                                     .chain()
                                                     .url()));
         }
-        return held;
+        return instance;
     }
 
     /**
@@ -37,7 +37,7 @@ public final class SharedChain {
      */
     public static synchronized ProviderProxy provider(int number) {
         return new ProviderProxy(
-                once(RUNNING + "." + number, () -> ProviderProxy.before(get()).url()), () -> {});
+                once(RUNNING + "." + number, () -> ProviderProxy.inFrontOf(get()).url()), () -> {});
     }
 
     private static String once(String property, Supplier<String> start) {

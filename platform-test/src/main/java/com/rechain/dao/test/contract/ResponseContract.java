@@ -61,7 +61,7 @@ public final class ResponseContract implements Filter {
     static ResponseContract of(Path file) {
         try {
             JsonNode contract = OpenApiReferences.inlined(new YAMLMapper().readTree(file.toFile()));
-            close(ListedValues.enforce(contract).path("components").path("schemas"));
+            forbidUnknownFields(ListedValues.enforce(contract).path("components").path("schemas"));
             return new ResponseContract(contract);
         } catch (IOException e) {
             throw new UncheckedIOException("no contract " + file, e);
@@ -69,13 +69,13 @@ public final class ResponseContract implements Filter {
     }
 
     /** Allows only the named fields in objects. */
-    private static void close(JsonNode schema) {
+    private static void forbidUnknownFields(JsonNode schema) {
         if (schema instanceof ObjectNode object
                 && object.path("properties").isObject()
                 && !object.has("additionalProperties")) {
             object.put("additionalProperties", false);
         }
-        schema.forEach(ResponseContract::close);
+        schema.forEach(ResponseContract::forbidUnknownFields);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class ResponseContractCallback implements QuarkusTestBeforeEachCall
     @Override
     public void beforeEach(QuarkusTestMethodContext context) {
         CompiledJsonPaths.install();
-        spareWork();
+        speedUpRestAssured();
         String service =
                 ConfigProvider.getConfig().getValue("quarkus.application.name", String.class);
         Path contract =
@@ -48,7 +48,7 @@ public final class ResponseContractCallback implements QuarkusTestBeforeEachCall
      * Speeds up REST Assured. By default it searches the class path for Jackson modules for each
      * body, and pretty-prints each body for a log that only a failure shows.
      */
-    private static void spareWork() {
+    private static void speedUpRestAssured() {
         RestAssuredConfig config = RestAssured.config();
         RestAssured.config =
                 config.logConfig(config.getLogConfig().enablePrettyPrinting(false))

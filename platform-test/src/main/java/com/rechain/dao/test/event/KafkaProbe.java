@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Reads topics from the beginning, outside of any consumer group, and sends events to them. */
 public final class KafkaProbe {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(100);
 
     private final Properties settings = new Properties();
@@ -54,7 +54,7 @@ public final class KafkaProbe {
             String topic, Predicate<ConsumerRecord<String, String>> wanted, int count) {
         List<ConsumerRecord<String, String>> found = new ArrayList<>();
         try (KafkaConsumer<String, String> consumer = fromTheBeginning(topic)) {
-            long end = System.nanoTime() + LIMIT.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (found.size() < count && System.nanoTime() < end) {
                 consumer.poll(POLL).records(topic).forEach(event -> addIf(wanted, event, found));
             }
@@ -62,7 +62,7 @@ public final class KafkaProbe {
         if (found.size() < count) {
             throw new AssertionError(
                     "%d of %d awaited events in %s after %s"
-                            .formatted(found.size(), count, topic, LIMIT));
+                            .formatted(found.size(), count, topic, TIMEOUT));
         }
         return List.copyOf(found);
     }
@@ -126,7 +126,7 @@ public final class KafkaProbe {
     /** Retries, because the first request creates the topic and may not see it yet. */
     private static List<TopicPartition> partitions(
             KafkaConsumer<String, String> consumer, String topic) {
-        long end = System.nanoTime() + LIMIT.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         List<PartitionInfo> known = consumer.partitionsFor(topic);
         while (known.isEmpty() && System.nanoTime() < end) {
             known = consumer.partitionsFor(topic);

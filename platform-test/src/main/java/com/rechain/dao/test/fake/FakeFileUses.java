@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class FakeFileUses {
 
     private final Set<String> used = ConcurrentHashMap.newKeySet();
-    private volatile boolean away;
-    private volatile boolean old;
+    private volatile boolean unavailable;
+    private volatile boolean routeMissing;
 
     FakeFileUses(FakeService service) {
         service.on("POST /internal/file-references", this::answer);
@@ -26,19 +26,19 @@ public final class FakeFileUses {
 
     /** While set, the route responds with 503. */
     public void areAway(boolean away) {
-        this.away = away;
+        this.unavailable = away;
     }
 
     /** While set, the route responds with 404, like an old release that lacks it. */
     public void areOld(boolean old) {
-        this.old = old;
+        this.routeMissing = old;
     }
 
     private Object answer(FakeRequest request) {
-        if (old) {
+        if (routeMissing) {
             return FakeService.NOT_FOUND;
         }
-        return away
+        return unavailable
                 ? FakeService.UNAVAILABLE
                 : Map.of("used", used.stream().filter(request.body()::contains).toList());
     }

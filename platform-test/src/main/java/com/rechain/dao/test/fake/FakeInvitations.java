@@ -71,7 +71,7 @@ public final class FakeInvitations {
     }
 
     /** Gives an invitee a name, a link and a mail address. Returns the address. */
-    public String reach(UUID invitationId, String name, UUID linkId) {
+    public String addContact(UUID invitationId, String name, UUID linkId) {
         String address = invitationId + "@invited.example";
         contacts.put(
                 invitationId,

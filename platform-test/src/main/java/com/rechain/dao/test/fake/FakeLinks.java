@@ -61,7 +61,7 @@ public final class FakeLinks {
     }
 
     /** Sets the status of requests for the ballot links of a proposal. At first it is 404. */
-    public void ballotLinks(UUID proposalId, int status) {
+    public void setBallotLinksStatus(UUID proposalId, int status) {
         linkStatuses.put(proposalId.toString(), status);
     }
 

@@ -62,7 +62,7 @@ public final class FakeMeeting {
                 .put("place", "The boathouse")
                 .put("paper", true);
         json.putArray("items");
-        step("NOTICE", officers.path("chairId").asText(), null)
+        addStep("NOTICE", officers.path("chairId").asText(), null)
                 .put("at", fromNow(Duration.ofDays(-1)))
                 .set("officers", officers.deepCopy());
     }
@@ -71,13 +71,13 @@ public final class FakeMeeting {
         return id;
     }
 
-    /** The meeting as it is sent. After a change, call {@link #changed}. */
+    /** The meeting as it is sent. After a change, call {@link #markChanged}. */
     public ObjectNode json() {
         return json;
     }
 
     /** Increments the meeting's version. */
-    public synchronized void changed() {
+    public synchronized void markChanged() {
         long version = json.path("version").asLong() + 1;
         json.put("version", version).put("textVersion", version);
     }
@@ -133,7 +133,7 @@ public final class FakeMeeting {
                 .toString();
     }
 
-    Object opened(JsonNode opening) {
+    Object openVote(JsonNode opening) {
         Subject subject = subjects.get(opening.path("subjectId").asText());
         if (subject == null) {
             return refusal(400, "malformed-request");
@@ -159,7 +159,7 @@ public final class FakeMeeting {
                         publications.get(subject.lastVote().path("proposalId").asText()));
     }
 
-    Object decided(JsonNode result) {
+    Object recordResult(JsonNode result) {
         String outcome = result.path("outcome").asText();
         for (Subject subject : subjects.values()) {
             if (subject.isVoting()
@@ -168,24 +168,24 @@ public final class FakeMeeting {
                 if (subject.isAmendment()) {
                     amend(subject, outcome.equals("SUCCEEDED"));
                 }
-                changed();
+                markChanged();
             }
         }
         return json;
     }
 
-    Object canceled(JsonNode vote) {
-        return decided(vote.<ObjectNode>deepCopy().put("outcome", "CANCELED"));
+    Object cancelVote(JsonNode vote) {
+        return recordResult(vote.<ObjectNode>deepCopy().put("outcome", "CANCELED"));
     }
 
-    Object resumed(JsonNode act) {
+    Object resume(JsonNode act) {
         json.put("state", "NOTICED");
-        step("RESUMED", act.path("by").asText(), null);
+        addStep("RESUMED", act.path("by").asText(), null);
         return json;
     }
 
-    Object added(JsonNode addendum) {
-        step("ADDENDUM", addendum.path("by").asText(), null).set("text", addendum.get("text"));
+    Object addAddendum(JsonNode addendum) {
+        addStep("ADDENDUM", addendum.path("by").asText(), null).set("text", addendum.get("text"));
         return json;
     }
 
@@ -193,7 +193,7 @@ public final class FakeMeeting {
     public synchronized void correct(String title, Instant startsAt) {
         ObjectNode details = json.withObjectProperty("details");
         ObjectNode correction =
-                step("CORRECTED", chair(), null).put("text", "A typo").putObject("correction");
+                addStep("CORRECTED", chair(), null).put("text", "A typo").putObject("correction");
         correction.putArray("parts").add("TITLE").add("START");
         correction.putArray("itemIds");
         ObjectNode before = details.deepCopy();
@@ -212,23 +212,23 @@ public final class FakeMeeting {
         details.put("title", title).put("startsAt", startsAt.toString());
     }
 
-    Object extended(JsonNode extension) {
+    Object extend(JsonNode extension) {
         if (Instant.parse(extension.path("endsAt").asText())
                 .isBefore(Instant.parse(json.at("/details/endsAt").asText()))) {
             return refusal(400, "malformed-request");
         }
         json.withObjectProperty("details").set("endsAt", extension.get("endsAt"));
-        step("EXTENDED", extension.path("by").asText(), null);
+        addStep("EXTENDED", extension.path("by").asText(), null);
         return json;
     }
 
-    Object entered(String state, JsonNode act) {
+    Object enterState(String state, JsonNode act) {
         if (state.equals("FINISHED") && subjects.values().stream().anyMatch(Subject::isVoting)) {
             return refusal(409, "vote-undecided");
         }
         if (!List.of(state, "FINISHED").contains(json.path("state").asText())) {
             json.put("state", state);
-            step(state, act.path("by").asText(), null);
+            addStep(state, act.path("by").asText(), null);
         }
         return json;
     }
@@ -238,7 +238,7 @@ public final class FakeMeeting {
         if (adopted) {
             amendment.item().putIfAbsent("original", amendment.item().get("text"));
             amendment.item().set("text", amendment.own().get("text"));
-            step("AMENDED", null, amendment.own().path("id").asText());
+            addStep("AMENDED", null, amendment.own().path("id").asText());
         }
     }
 
@@ -281,7 +281,7 @@ public final class FakeMeeting {
         publications.put(proposalId.toString(), publication);
         service.publish(proposalId, publication.toString());
         service.wording(proposalId, wording);
-        step("OPENED", opening.path("by").asText(), proposalId.toString());
+        addStep("OPENED", opening.path("by").asText(), proposalId.toString());
     }
 
     private ObjectNode publication(ObjectNode wording, JsonNode part) {
@@ -317,12 +317,12 @@ public final class FakeMeeting {
                 .set("rules", parsed);
         own.putArray("votes");
         subjects.put(subjectId.toString(), subject);
-        changed();
+        markChanged();
         return subjectId;
     }
 
-    private ObjectNode step(String kind, @Nullable String by, @Nullable String subjectId) {
-        changed();
+    private ObjectNode addStep(String kind, @Nullable String by, @Nullable String subjectId) {
+        markChanged();
         return json.withArrayProperty("steps")
                 .addObject()
                 .put("kind", kind)

@@ -46,14 +46,14 @@ public final class FakeMeetings {
                 (meeting, _) ->
                         "BEGIN:VCALENDAR\r\nBEGIN:VEVENT\r\nUID:%s\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
                                 .formatted(meeting.id()));
-        on("POST", "/votes", FakeMeeting::opened);
-        on("POST", "/results", FakeMeeting::decided);
-        on("POST", "/cancellations", FakeMeeting::canceled);
-        on("POST", "/resume", FakeMeeting::resumed);
-        on("POST", "/addenda", FakeMeeting::added);
-        on("POST", "/extend", FakeMeeting::extended);
-        on("POST", "/end", (meeting, act) -> meeting.entered("ENDED", act));
-        on("POST", "/finish", (meeting, act) -> meeting.entered("FINISHED", act));
+        on("POST", "/votes", FakeMeeting::openVote);
+        on("POST", "/results", FakeMeeting::recordResult);
+        on("POST", "/cancellations", FakeMeeting::cancelVote);
+        on("POST", "/resume", FakeMeeting::resume);
+        on("POST", "/addenda", FakeMeeting::addAddendum);
+        on("POST", "/extend", FakeMeeting::extend);
+        on("POST", "/end", (meeting, act) -> meeting.enterState("ENDED", act));
+        on("POST", "/finish", (meeting, act) -> meeting.enterState("FINISHED", act));
     }
 
     /** Forgets a meeting and the publications of its votes. */

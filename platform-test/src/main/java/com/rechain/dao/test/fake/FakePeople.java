@@ -26,8 +26,8 @@ public final class FakePeople {
     private final Map<String, String> handles = new ConcurrentHashMap<>();
     private final Map<UUID, List<Object>> rosters = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Object>> standings = new ConcurrentHashMap<>();
-    private final Map<String, Integer> questions = new ConcurrentHashMap<>();
-    private final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> requestCounts = new ConcurrentHashMap<>();
+    private final Set<String> failingSpaces = ConcurrentHashMap.newKeySet();
 
     FakePeople(FakeService service) {
         service.on("GET /api/v1/users", this::byHandle);
@@ -42,7 +42,7 @@ public final class FakePeople {
     }
 
     /** Adds a person with a mail address, and returns the address. */
-    public String reach(UUID userId, String locale, String name) {
+    public String addContact(UUID userId, String locale, String name) {
         String address = userId.toString().substring(24) + "@people.example";
         contacts.put(
                 userId.toString(),
@@ -54,7 +54,7 @@ public final class FakePeople {
     }
 
     /** Adds a person without a confirmed mail address. */
-    public void withoutAddress(UUID userId) {
+    public void addWithoutAddress(UUID userId) {
         contacts.put(
                 userId.toString(),
                 """
@@ -68,13 +68,13 @@ public final class FakePeople {
     }
 
     /** Removes the time zone from a person's contact. */
-    public void withoutTimeZone(UUID userId) {
+    public void removeTimeZone(UUID userId) {
         contacts.computeIfPresent(
                 userId.toString(), (_, contact) -> contact.replace("\"Europe/Vienna\"", "null"));
     }
 
     /** Adds a member with a role, or a former one, to the roster of a space. */
-    public void inRoster(UUID spaceId, UUID userId, String role, boolean active) {
+    public void addToRoster(UUID spaceId, UUID userId, String role, boolean active) {
         rosters.computeIfAbsent(spaceId, _ -> new CopyOnWriteArrayList<>())
                 .add(Map.of("userId", userId, "role", role, "active", active));
     }
@@ -87,15 +87,15 @@ public final class FakePeople {
     /** Sets whether requests for the standings in a space fail. */
     public void standingsFail(UUID spaceId, boolean failing) {
         if (failing) {
-            unanswered.add(spaceId.toString());
+            failingSpaces.add(spaceId.toString());
         } else {
-            unanswered.remove(spaceId.toString());
+            failingSpaces.remove(spaceId.toString());
         }
     }
 
     /** How many requests have asked for standings in a space. */
     public int standingRequests(UUID spaceId) {
-        return questions.getOrDefault(spaceId.toString(), 0);
+        return requestCounts.getOrDefault(spaceId.toString(), 0);
     }
 
     private Object byHandle(FakeRequest request) {
@@ -120,8 +120,8 @@ public final class FakePeople {
     private Object standings(FakeRequest request) throws IOException {
         JsonNode people = request.json().path("people");
         Set<String> spaces = Set.copyOf(people.findValuesAsText("spaceId"));
-        spaces.forEach(space -> questions.merge(space, 1, Integer::sum));
-        return Collections.disjoint(spaces, unanswered)
+        spaces.forEach(space -> requestCounts.merge(space, 1, Integer::sum));
+        return Collections.disjoint(spaces, failingSpaces)
                 ? Map.of("standings", people.valueStream().map(this::standingOf).toList())
                 : FakeService.UNAVAILABLE;
     }

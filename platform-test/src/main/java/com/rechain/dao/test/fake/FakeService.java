@@ -24,7 +24,7 @@ public class FakeService implements AutoCloseable {
     private final AtomicInteger hangUps = new AtomicInteger();
     private final String secret;
     private final HttpStub http;
-    private volatile boolean away;
+    private volatile boolean unavailable;
     private volatile boolean breakingOff;
 
     /** Answers with a {@link Reply}, with JSON as a string, or with a value to write as JSON. */
@@ -49,7 +49,7 @@ public class FakeService implements AutoCloseable {
 
     /** Simulates an outage: from now on it answers 503, except for the key set. */
     public void goAway() {
-        away = true;
+        unavailable = true;
     }
 
     /** Closes the connections of the next GET requests without a response, like stale ones. */
@@ -64,7 +64,7 @@ public class FakeService implements AutoCloseable {
 
     /** Ends all faults. */
     public void comeBack() {
-        away = false;
+        unavailable = false;
         breakingOff = false;
         hangUps.set(0);
     }
@@ -107,7 +107,7 @@ public class FakeService implements AutoCloseable {
 
     private Reply reply(String method, HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
-        if (away && !path.startsWith("/.well-known/")) {
+        if (unavailable && !path.startsWith("/.well-known/")) {
             return UNAVAILABLE;
         }
         if (path.startsWith("/internal/")

@@ -38,11 +38,11 @@ public final class FakeSpace {
     private final FakeInvitations invitations = new FakeInvitations(this);
 
     private final Map<String, String> orders = new ConcurrentHashMap<>();
-    private volatile int registerPage = 1_000;
+    private volatile int registerPageSize = 1_000;
     private volatile int orderStatus = 200;
     private volatile String refused = "";
     private volatile String closedReason = "null";
-    private volatile int mostOpenProposals = Integer.MAX_VALUE;
+    private volatile int maxOpenProposals = Integer.MAX_VALUE;
     private volatile String scale = "\"weightDecimals\":0";
     private volatile @Nullable FakeToken token;
     private volatile long settingsVersion;
@@ -118,13 +118,13 @@ public final class FakeSpace {
     }
 
     /** Marks a member as having no mail address, and so as unable to sign in. */
-    public void withoutAddress(UUID userId) {
+    public void removeAddress(UUID userId) {
         addressless.add(userId.toString());
     }
 
     /** Sets how many members a page of the register has. */
     public void registerPages(int size) {
-        registerPage = size;
+        registerPageSize = size;
     }
 
     /** A page of the register, or only the members whose ids are in the request body. */
@@ -141,10 +141,10 @@ public final class FakeSpace {
                         .filter(one -> one.compareTo(request.query("after", "")) > 0)
                         .sorted()
                         .toList();
-        String next = rest.size() > registerPage ? rest.get(registerPage - 1) : null;
+        String next = rest.size() > registerPageSize ? rest.get(registerPageSize - 1) : null;
         List<Entry> all =
                 Stream.concat(
-                                rest.stream().limit(registerPage).map(this::entry),
+                                rest.stream().limit(registerPageSize).map(this::entry),
                                 next == null ? invitations.open() : Stream.empty())
                         .toList();
         return "{\"items\":%s,\"next\":%s,%s}"
@@ -175,7 +175,7 @@ public final class FakeSpace {
     }
 
     /** Changes the settings. {@code json} has the form in which user-service returns them. */
-    public synchronized void settle(String json) {
+    public synchronized void changeSettings(String json) {
         settings = json;
         settingsVersion++;
     }
@@ -200,8 +200,8 @@ public final class FakeSpace {
         scale = "\"weightDecimals\":%d,\"weightUnit\":\"%s\"".formatted(decimals, unit);
     }
 
-    void use(FakeToken ofTheSpace) {
-        token = ofTheSpace;
+    void use(FakeToken spaceToken) {
+        token = spaceToken;
         scale(0, "DEMO");
     }
 
@@ -220,8 +220,8 @@ public final class FakeSpace {
     }
 
     /** Limits how many proposals of the space can be undecided at the same time. */
-    public void limitOpenProposals(int most) {
-        mostOpenProposals = most;
+    public void limitOpenProposals(int max) {
+        maxOpenProposals = max;
     }
 
     int order(String executionId, String body) {
@@ -247,7 +247,7 @@ public final class FakeSpace {
                         settingsJson(),
                         refusedChanges(question.path("changes")),
                         closedReason,
-                        mostOpenProposals,
+                        maxOpenProposals,
                         question.path("secret").asBoolean() ? "\"" + totalWeight() + "\"" : null,
                         token == null ? "\"token\":null" : token.publishingFields(),
                         scale);

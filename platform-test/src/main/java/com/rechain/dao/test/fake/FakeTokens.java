@@ -12,13 +12,13 @@ final class FakeTokens {
     FakeTokens(FakeService service) {
         service.on(
                 "POST /internal/v1/token-readings/entries",
-                request -> named(request.json()).entries(request.json()));
+                request -> byContract(request.json()).entries(request.json()));
         service.on(
                 "POST /internal/v1/token-readings/balance",
-                request -> named(request.json()).balance(request.json()));
+                request -> byContract(request.json()).balance(request.json()));
         service.on(
                 "POST /internal/v1/wallet-signatures",
-                request -> held(request.json()).checkSignature(request.json()));
+                request -> byWallet(request.json()).checkSignature(request.json()));
     }
 
     FakeToken add() {
@@ -27,11 +27,11 @@ final class FakeTokens {
         return token;
     }
 
-    private FakeToken named(JsonNode question) {
+    private FakeToken byContract(JsonNode question) {
         return first(token -> token.contract().equals(question.at("/token/contract").asText()));
     }
 
-    private FakeToken held(JsonNode question) {
+    private FakeToken byWallet(JsonNode question) {
         return first(token -> token.knows(question.path("address").asText()));
     }
 

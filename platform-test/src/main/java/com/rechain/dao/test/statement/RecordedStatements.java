@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordedStatements {
     private static final Path FILE = Path.of("target", "statements.jsonl");
-    private static final Pattern ROWS =
+    private static final Pattern DATA_STATEMENT =
             Pattern.compile(
                     "(?i)^[\\s(]*(?:select|insert|update|delete|replace)\\b.*", Pattern.DOTALL);
     private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
     // SQL texts already handled. Computing a shape costs more than running most statements.
-    private static final Set<String> SETTLED = ConcurrentHashMap.newKeySet();
-    private static final int MAX_SETTLED = 5_000;
+    private static final Set<String> HANDLED = ConcurrentHashMap.newKeySet();
+    private static final int MAX_HANDLED = 5_000;
     // Longer statements are skipped. They are batches with the same shape as one row, and too long
     // for regular expressions.
-    private static final int LONGEST = 20_000;
+    private static final int MAX_LENGTH = 20_000;
     private static final String OURS = "com.rechain.dao.";
     // Shared SQL code is skipped on the stack, because every statement passes through it.
     private static final Pattern SHARED_SQL_CODE =
@@ -47,8 +47,8 @@ final class RecordedStatements {
 
     private RecordedStatements() {}
 
-    static void seen(@Nullable String whole, BindValue... all) {
-        if (whole == null || SETTLED.contains(whole)) {
+    static void recordAll(@Nullable String whole, BindValue... all) {
+        if (whole == null || HANDLED.contains(whole)) {
             return;
         }
         List<String> statements = StatementText.all(whole);
@@ -60,19 +60,19 @@ final class RecordedStatements {
                             : Math.min(
                                     all.length,
                                     from + (int) sql.chars().filter(c -> c == '?').count());
-            seenOne(sql, Arrays.copyOfRange(all, from, to));
+            recordOne(sql, Arrays.copyOfRange(all, from, to));
             from = to;
         }
     }
 
-    private static void seenOne(String sql, BindValue... parameters) {
-        if (sql.length() > LONGEST || SETTLED.contains(sql)) {
+    private static void recordOne(String sql, BindValue... parameters) {
+        if (sql.length() > MAX_LENGTH || HANDLED.contains(sql)) {
             return;
         }
 
         String shape = StatementShape.of(sql);
-        if (!ROWS.matcher(sql).matches() || SEEN.contains(shape)) {
-            settle(sql);
+        if (!DATA_STATEMENT.matcher(sql).matches() || SEEN.contains(shape)) {
+            markHandled(sql);
             return;
         }
         Optional<String> site = site();
@@ -81,9 +81,9 @@ final class RecordedStatements {
         }
     }
 
-    private static void settle(String sql) {
-        if (SETTLED.size() < MAX_SETTLED) {
-            SETTLED.add(sql);
+    private static void markHandled(String sql) {
+        if (HANDLED.size() < MAX_HANDLED) {
+            HANDLED.add(sql);
         }
     }
 

@@ -16,10 +16,10 @@ public final class StatementRecorder implements StatementListener {
         try {
             if (query instanceof JdbcPreparedStatement prepared) {
                 BindValue[] parameters = prepared.getQueryBindings().getBindValues();
-                StatementsAbout.seen(prepared.getPreparedSql(), parameters);
-                RecordedStatements.seen(prepared.getPreparedSql(), parameters);
+                StatementsAbout.recordIfWanted(prepared.getPreparedSql(), parameters);
+                RecordedStatements.recordAll(prepared.getPreparedSql(), parameters);
             } else {
-                RecordedStatements.seen(sql.get());
+                RecordedStatements.recordAll(sql.get());
             }
         } catch (RuntimeException | StackOverflowError e) {
             // An error while recording must not affect the service.

@@ -37,7 +37,7 @@ public final class StatementsAbout {
         }
     }
 
-    static void seen(String sql, BindValue... parameters) {
+    static void recordIfWanted(String sql, BindValue... parameters) {
         String wanted = System.getProperty(WANTED);
         if (wanted == null) {
             return;

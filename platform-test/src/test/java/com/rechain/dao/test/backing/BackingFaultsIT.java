@@ -127,6 +127,6 @@ class BackingFaultsIT {
     }
 
     private static Account account(SchemaRole role) {
-        return role.in(Schema.USERS, BACKING.secrets());
+        return role.accountIn(Schema.USERS, BACKING.secrets());
     }
 }

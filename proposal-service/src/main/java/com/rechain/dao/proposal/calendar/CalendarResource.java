@@ -180,7 +180,7 @@ public class CalendarResource {
                         .getBytes(UTF_8);
         String etag = Etags.of(text);
         Response.ResponseBuilder response =
-                IfNoneMatch.names(ifNoneMatch, etag)
+                IfNoneMatch.matches(ifNoneMatch, etag)
                         ? Response.notModified()
                         : Response.ok(text).type(CALENDAR + "; charset=utf-8");
         return response.header(HttpHeaders.ETAG, etag)

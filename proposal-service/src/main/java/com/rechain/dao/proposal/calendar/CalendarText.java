@@ -37,15 +37,15 @@ public final class CalendarText {
      * @param publicUrl the base URL of the web app, without a trailing slash
      */
     static String of(
-            String space,
+            String spaceName,
             List<CalendarVote> votes,
             List<CalendarMeeting> meetings,
             String publicUrl) {
         CalendarText calendar = new CalendarText();
 
         // Write both names of this property: most apps know only X-WR-CALNAME.
-        calendar.line("NAME", escaped(space));
-        calendar.line("X-WR-CALNAME", escaped(space));
+        calendar.line("NAME", escaped(spaceName));
+        calendar.line("X-WR-CALNAME", escaped(spaceName));
         calendar.line("REFRESH-INTERVAL;VALUE=DURATION", "PT1H");
         calendar.timeZone();
         votes.forEach(vote -> calendar.vote(vote, publicUrl + "/p/" + vote.id()));

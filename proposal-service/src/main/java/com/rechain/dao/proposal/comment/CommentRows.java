@@ -55,7 +55,7 @@ public final class CommentRows {
     /** Replaces the text, and saves the old one as a revision. */
     public static int edit(Connection connection, StoredComment comment, String body, Instant now)
             throws SQLException {
-        keep(connection, comment);
+        saveRevision(connection, comment);
         return Sql.of(EDIT).with(body, now, comment.id()).update(connection);
     }
 
@@ -68,7 +68,7 @@ public final class CommentRows {
             Connection connection, StoredComment comment, UUID by, boolean kept, Instant now)
             throws SQLException {
         if (kept) {
-            keep(connection, comment);
+            saveRevision(connection, comment);
         } else {
             Sql.of(ERASE).with(comment.id()).update(connection);
         }
@@ -107,7 +107,7 @@ public final class CommentRows {
                 row.getString("hide_reason"));
     }
 
-    private static void keep(Connection connection, StoredComment comment) throws SQLException {
+    private static void saveRevision(Connection connection, StoredComment comment) throws SQLException {
         Sql.of(KEEP)
                 .with(comment.id(), comment.revision(), comment.body(), comment.writtenAt())
                 .update(connection);

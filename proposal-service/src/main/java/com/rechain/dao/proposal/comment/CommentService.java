@@ -149,7 +149,7 @@ public class CommentService {
                                 comment.proposalId(),
                                 comment.id(),
                                 comment.authorId(),
-                                files.onlyOf(spaceId, comment.proposalId(), comment.id())),
+                                files.usedOnlyBy(spaceId, comment.proposalId(), comment.id())),
                         null);
             }
             invalidations.afterCommit(List.of(CommentReads.tag(comment.proposalId())));

@@ -51,13 +51,13 @@ public final class Mentions {
     /** The text without markup. Avoids recursion, because quotes can be nested thousands deep. */
     private static String prose(String markdown) {
         StringBuilder prose = new StringBuilder();
-        Deque<Node> left = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));
-        while (!left.isEmpty()) {
-            Node node = left.pop();
+        Deque<Node> pending = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));
+        while (!pending.isEmpty()) {
+            Node node = pending.pop();
             prose.append(textOf(node));
             if (!(node instanceof Link || node instanceof Image)) {
                 for (Node child = node.getLastChild(); child != null; child = child.getPrevious()) {
-                    left.push(child);
+                    pending.push(child);
                 }
             }
         }

@@ -60,7 +60,7 @@ public class ReferencedFiles {
             "SELECT DISTINCT file_hash FROM meeting_file WHERE file_hash IN ";
 
     /** The author id of rehearsal votes. The moderation log must not name these votes. */
-    private static final UUID REHEARSAL = new UUID(0, 0);
+    private static final UUID REHEARSAL_AUTHOR_ID = new UUID(0, 0);
 
     private final Primary primary;
 
@@ -117,7 +117,7 @@ public class ReferencedFiles {
     }
 
     /** The files of a comment to which no other readable text of the space refers. */
-    public List<String> onlyOf(UUID spaceId, UUID proposalId, UUID commentId) {
+    public List<String> usedOnlyBy(UUID spaceId, UUID proposalId, UUID commentId) {
         return primary.call(connection ->
                 Sql.of(ONLY_OF)
                         .with(proposalId, commentId, spaceId, spaceId)
@@ -128,7 +128,7 @@ public class ReferencedFiles {
     public List<UUID> proposalsWith(UUID spaceId, FileKey file) {
         return primary.call(connection ->
                 Sql.of(PUBLISHED)
-                        .with(file.hash(), spaceId, REHEARSAL)
+                        .with(file.hash(), spaceId, REHEARSAL_AUTHOR_ID)
                         .list(connection, row -> Columns.id(row, 1)));
     }
 

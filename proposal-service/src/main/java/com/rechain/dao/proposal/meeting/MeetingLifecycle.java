@@ -69,15 +69,15 @@ public class MeetingLifecycle {
     @Transactional
     public Meeting create(Meeting draft) {
         Instant now = clock.instant();
-        int most = MeetingLimits.MEETINGS_A_DAY;
-        if (rows.countCreatedSince(draft.spaceId(), now.minus(Duration.ofDays(1))) >= most) {
+        int max = MeetingLimits.MEETINGS_A_DAY;
+        if (rows.countCreatedSince(draft.spaceId(), now.minus(Duration.ofDays(1))) >= max) {
             Refusals.refuse(
                     ProposalProblem.SPACE_LIMIT_REACHED
                             .with(
                                     "A space can have %d new meetings in 24 hours. Delete a draft, or wait."
-                                            .formatted(most))
+                                            .formatted(max))
                             .and("limit", "meetingsPerDay")
-                            .and("most", most));
+                            .and("most", max));
         }
         rows.insert(draft, now);
         invalidate(draft);

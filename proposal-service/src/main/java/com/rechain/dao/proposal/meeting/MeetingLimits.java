@@ -64,20 +64,20 @@ public final class MeetingLimits {
     }
 
     /** Refuses if one more step of this kind would exceed the limit. */
-    public static void requireRoom(Meeting meeting, StepKind kind, int most, String limit) {
+    public static void requireRoom(Meeting meeting, StepKind kind, int max, String limitName) {
         long taken = meeting.steps().stream().filter(step -> step.kind() == kind).count();
-        requireAtMost(most, (int) taken + 1, limit);
+        requireAtMost(max, (int) taken + 1, limitName);
     }
 
-    public static void requireAtMost(int most, int count, String limit) {
-        if (count > most) {
+    public static void requireAtMost(int max, int count, String limitName) {
+        if (count > max) {
             Refusals.refuse(
                     ProposalProblem.MEETING_FULL
                             .with(
                                     "The meeting would have %d %s, and at most %d are allowed."
-                                            .formatted(count, limit, most))
-                            .and("limit", limit)
-                            .and("most", most));
+                                            .formatted(count, limitName, max))
+                            .and("limit", limitName)
+                            .and("most", max));
         }
     }
 }

@@ -143,19 +143,19 @@ public abstract class PreparedProposal {
     }
 
     /** Freezes the rules, actions and space settings. The vote begins at {@code start}. */
-    public void publish(Rules frozen, @Nullable FrozenSettings agreed, Instant start, Instant now) {
-        freeze(frozen, agreed, now);
+    public void publish(Rules frozen, @Nullable FrozenSettings settings, Instant start, Instant now) {
+        freeze(frozen, settings, now);
         open(start, now);
     }
 
     /** Freezes the rules, actions and space settings, and starts collecting signatures. */
-    public void askForSignatures(Rules frozen, FrozenSettings agreed, Instant now) {
-        freeze(frozen, agreed, now);
+    public void askForSignatures(Rules frozen, FrozenSettings settings, Instant now) {
+        freeze(frozen, settings, now);
         status = ProposalStatus.SIGNING;
     }
 
     /** Sets the number of signatures. The caller starts the vote if they are enough. */
-    public void countSignatures(int count, Instant now) {
+    public void updateSignatureCount(int count, Instant now) {
         require(ProposalStatus.SIGNING);
         signatures = count;
         updatedAt = now;
@@ -174,11 +174,11 @@ public abstract class PreparedProposal {
         updatedAt = now;
     }
 
-    private void freeze(Rules frozen, @Nullable FrozenSettings agreed, Instant now) {
+    private void freeze(Rules frozen, @Nullable FrozenSettings settings, Instant now) {
         require(ProposalStatus.DRAFT);
         wording = wording.under(frozen.canonical());
         rulesHash = frozen.hash();
-        terms = agreed;
+        terms = settings;
         actionsHash = plan().isEmpty() ? null : plan().hash();
         publishedRevision = revision;
         listedAt = now;

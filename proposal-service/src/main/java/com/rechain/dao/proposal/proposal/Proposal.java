@@ -113,7 +113,7 @@ public class Proposal extends PreparedProposal {
     }
 
     /** Creates the draft of this proposal's runoff, and links the two. */
-    public Proposal runoff(UUID runoffId, long runoffNumber, Runoff second, Instant now) {
+    public Proposal createRunoff(UUID runoffId, long runoffNumber, Runoff second, Instant now) {
         if (outcome != ProposalOutcome.SUCCEEDED) {
             require(ProposalStatus.CONCLUDED);
         }
@@ -132,7 +132,7 @@ public class Proposal extends PreparedProposal {
     }
 
     /** Records that the electorate is frozen since {@code readyAt}, so that the vote can open. */
-    public void becomeReady(Instant readyAt, Instant now) {
+    public void markElectorateReady(Instant readyAt, Instant now) {
         require(ProposalStatus.PUBLISHED);
         electorateReadyAt = readyAt;
         touch(now);
@@ -178,10 +178,10 @@ public class Proposal extends PreparedProposal {
         require(ProposalStatus.PUBLISHED);
         enter(ProposalStatus.CONCLUDED);
         outcome = certified;
-        FrozenSettings agreed = terms();
-        if (certified == ProposalOutcome.SUCCEEDED && !plan().isEmpty() && agreed != null) {
+        FrozenSettings settings = terms();
+        if (certified == ProposalOutcome.SUCCEEDED && !plan().isEmpty() && settings != null) {
             enter(ProposalStatus.TIMELOCKED);
-            timelock = agreed.lockedAt(certifiedAt);
+            timelock = settings.lockedAt(certifiedAt);
             lease = new ExecutionLease(timelock.eta(), null);
         }
         concludedAt = certifiedAt;
@@ -221,14 +221,14 @@ public class Proposal extends PreparedProposal {
     }
 
     /** Records that an action failed. It is retried only when an admin asks for it. */
-    public void falter(Instant now) {
+    public void markActionFailed(Instant now) {
         requirePending();
         enter(ProposalStatus.FALTERED);
         checkAgainAt(Objects.requireNonNull(timelock).expiresAt(), now);
     }
 
     /** Records that the last action is done. */
-    public void execute(Instant now) {
+    public void markExecuted(Instant now) {
         requirePending();
         enter(ProposalStatus.EXECUTED);
         executedAt = now;

@@ -129,8 +129,8 @@ public final class ProposalRows {
     }
 
     private static @Nullable Cancellation cancellation(
-            ResultSet row, String when, String whom, String why) throws SQLException {
-        Instant at = Columns.instantOrNull(row, when);
-        return at == null ? null : new Cancellation(at, Columns.id(row, whom), row.getString(why));
+            ResultSet row, String atColumn, String byColumn, String reasonColumn) throws SQLException {
+        Instant at = Columns.instantOrNull(row, atColumn);
+        return at == null ? null : new Cancellation(at, Columns.id(row, byColumn), row.getString(reasonColumn));
     }
 }

@@ -97,7 +97,7 @@ class MeetingLimitsTest {
                         change.meeting().votes().size(),
                         List.of());
         UUID vote = order.open(opening).orElseThrow().proposalId();
-        order.ended(
+        order.recordEnd(
                 new MeetingVoteEnded(
                         vote,
                         new MeetingVoteEnded.Decided(

@@ -76,7 +76,7 @@ class RevisionIT {
 
     @Test
     void aLaterDefaultOfTheSpaceEntersNoCorrectedItem() {
-        club.space.settle(
+        club.space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},\
                 "timelock":{"challengeSeconds":0,"minDelaySeconds":0,"graceSeconds":60,"vetoRoles":[]},\

@@ -79,7 +79,7 @@ class ClosedSpaceIT {
     @Test
     void theLastSignatureDoesNotPublishInAClosedSpace() {
         FakeSpace space = users.aSpace();
-        space.settle(SIGNED);
+        space.changeSettings(SIGNED);
         UUID author = space.aMember(5);
         UUID signer = space.aMember(1);
         UUID id = aPublished(space.id(), author);

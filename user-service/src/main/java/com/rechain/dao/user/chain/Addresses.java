@@ -46,8 +46,8 @@ public final class Addresses {
         if (!prefixed.matches()) {
             return Address.parse(text);
         }
-        Long named = CHAIN_IDS.get(prefixed.group(1).toLowerCase(Locale.ROOT));
-        boolean fits = named == null ? !CHAIN_IDS.containsValue(chainId) : named == chainId;
+        Long prefixChainId = CHAIN_IDS.get(prefixed.group(1).toLowerCase(Locale.ROOT));
+        boolean fits = prefixChainId == null ? !CHAIN_IDS.containsValue(chainId) : prefixChainId == chainId;
         return fits
                 ? Address.parse(prefixed.group(2))
                 : Parsed.refused(

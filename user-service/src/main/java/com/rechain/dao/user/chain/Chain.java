@@ -26,13 +26,13 @@ public final class Chain {
         this.config = config;
         this.metrics = metrics;
         List<URI> urls = config.rpcUrls();
-        nodes = new Nodes(id, urls, TIMEOUT, (_, node, ok, took) -> measure(node, ok, took));
+        nodes = new Nodes(id, urls, TIMEOUT, (_, node, ok, took) -> recordCall(node, ok, took));
         for (NodeBudget.Purpose purpose : NodeBudget.Purpose.values()) {
             TokenBucket credits = purpose.shareOf(config.callsPerDay());
             Nodes.Observer counting =
                     (method, node, ok, took) -> {
                         credits.debit(NodeBudget.creditsFor(method), System.nanoTime());
-                        measure(node, ok, took);
+                        recordCall(node, ok, took);
                     };
             budgets.put(
                     purpose,
@@ -66,7 +66,7 @@ public final class Chain {
         budgets.values().forEach(budget -> budget.nodes().close());
     }
 
-    private void measure(int node, boolean ok, Duration took) {
+    private void recordCall(int node, boolean ok, Duration took) {
         metrics.timer(
                         "dao.chain.calls",
                         "chain",

@@ -45,10 +45,10 @@ public class Chains {
     public Chain require(long id, String field) {
         return find(id).orElseThrow(() ->
                 new ProblemException(
-                        PlatformProblem.malformed(new FieldError(field, "chain", unknown(id)))));
+                        PlatformProblem.malformed(new FieldError(field, "chain", unknownChainMessage(id)))));
     }
 
-    private String unknown(long id) {
+    private String unknownChainMessage(long id) {
         return isEmpty()
                 ? "The operator of this platform has named no chain."
                 : "This platform does not read chain %d. It reads: %s."

@@ -31,7 +31,7 @@ public class InternalOperatorResource {
     @GET
     @Operation(hidden = true)
     public Response operator(@PathParam("userId") UUID userId) {
-        return operators.include(userId)
+        return operators.isOperator(userId)
                 ? Response.ok(new OperatorSummary(userId)).build()
                 : ProblemResponses.of(
                         PlatformProblem.NOT_FOUND.with("This user is not an operator."));

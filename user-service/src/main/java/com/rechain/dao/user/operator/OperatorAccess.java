@@ -27,7 +27,7 @@ public class OperatorAccess {
      */
     public UUID require() {
         UUID id = caller.require().userId();
-        if (!operators.include(id)) {
+        if (!operators.isOperator(id)) {
             throw new ProblemException(forbidden());
         }
         return id;

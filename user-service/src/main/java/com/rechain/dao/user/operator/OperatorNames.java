@@ -50,7 +50,7 @@ class OperatorNames implements ProductionCheck {
     }
 
     /** Whether the setting names this account. */
-    boolean include(OperatorAccount account) {
+    boolean matches(OperatorAccount account) {
         return (handles.contains(account.handle()) && !account.hasFormerHandle())
                 || (emailKeys.contains(account.emailKey()) && account.isEmailConfirmed());
     }

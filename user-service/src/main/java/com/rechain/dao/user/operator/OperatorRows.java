@@ -92,7 +92,7 @@ class OperatorRows {
     }
 
     /** Records that an operator's handle was freed, so that its next owner is no operator. */
-    void release(String handle, Instant now) {
+    void recordFormerHandle(String handle, Instant now) {
         primary.call(c -> Sql.of(RELEASE).with(handle, now).update(c));
     }
 

@@ -45,7 +45,7 @@ public class Operators implements AccountClosingStep {
     }
 
     /** Whether the account is an operator now. */
-    public boolean include(UUID accountId) {
+    public boolean isOperator(UUID accountId) {
         return find(accountId).isPresent();
     }
 
@@ -61,7 +61,7 @@ public class Operators implements AccountClosingStep {
     @Transactional
     OperatorOutcome appoint(UUID callerId, UUID accountId) {
         rows.lock();
-        if (!include(callerId)) {
+        if (!isOperator(callerId)) {
             return new NotAllowed();
         }
         OperatorAccount account = rows.find(accountId).orElse(null);
@@ -87,7 +87,7 @@ public class Operators implements AccountClosingStep {
     @Transactional
     OperatorOutcome dismiss(UUID callerId, UUID accountId) {
         rows.lock();
-        if (!include(callerId)) {
+        if (!isOperator(callerId)) {
             return new NotAllowed();
         }
         OperatorView operator = find(accountId).orElse(null);
@@ -121,7 +121,7 @@ public class Operators implements AccountClosingStep {
         rows.find(accountId)
                 .map(OperatorAccount::handle)
                 .filter(names.handles()::contains)
-                .ifPresent(handle -> rows.release(handle, clock.instant()));
+                .ifPresent(handle -> rows.recordFormerHandle(handle, clock.instant()));
     }
 
     /** Ends the appointment permanently: restoring the account does not bring it back. */
@@ -141,7 +141,7 @@ public class Operators implements AccountClosingStep {
     }
 
     private Optional<OperatorView> operator(OperatorAccount account) {
-        boolean byConfiguration = names.include(account);
+        boolean byConfiguration = names.matches(account);
         return byConfiguration || account.isAppointed()
                 ? Optional.of(account.view(byConfiguration))
                 : Optional.empty();

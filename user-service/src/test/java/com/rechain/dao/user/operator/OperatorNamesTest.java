@@ -16,26 +16,26 @@ class OperatorNamesTest {
 
     @Test
     void aHandleIsEnough() {
-        assertThat(names.include(account("ada", false, "other@example.org", false))).isTrue();
-        assertThat(names.include(account("charles", false, "other@example.org", true))).isFalse();
+        assertThat(names.matches(account("ada", false, "other@example.org", false))).isTrue();
+        assertThat(names.matches(account("charles", false, "other@example.org", true))).isFalse();
     }
 
     @Test
     void aHandleThatAnOperatorHasGivenUpIsNot() {
-        assertThat(names.include(account("ada", true, "other@example.org", true))).isFalse();
+        assertThat(names.matches(account("ada", true, "other@example.org", true))).isFalse();
     }
 
     @Test
     void anAddressCountsOnceItIsConfirmed() {
-        assertThat(names.include(account("c", false, "charles@example.org", false))).isFalse();
-        assertThat(names.include(account("c", false, "charles@example.org", true))).isTrue();
+        assertThat(names.matches(account("c", false, "charles@example.org", false))).isFalse();
+        assertThat(names.matches(account("c", false, "charles@example.org", true))).isTrue();
     }
 
     @Test
     void withoutTheSettingThereIsNoOperator() {
         OperatorNames none = new OperatorNames(Optional.empty());
 
-        assertThat(none.include(account("ada", false, "charles@example.org", true))).isFalse();
+        assertThat(none.matches(account("ada", false, "charles@example.org", true))).isFalse();
         assertThat(none.findings()).isEmpty();
     }
 

@@ -48,7 +48,7 @@ public record Box(
         @Nullable MeetingPart meeting) {
 
     /** The length of a counter's key in the database, minus the length of a weight. */
-    private static final int LONGEST_CHOICE = 2_500;
+    private static final int MAX_CHOICE_LENGTH = 2_500;
 
     /** The one counter of a secret vote. It counts only the turnout. */
     public static final String SECRET_COUNTER = new EncryptedChoice("").canonical();
@@ -89,12 +89,12 @@ public record Box(
     public BallotCheck check(JsonNode choice) {
         BallotCheck check = system().check(choice, choices.size(), rules);
         if (check instanceof BallotCheck.Valid(var valid)
-                && valid.canonical().length() > LONGEST_CHOICE) {
+                && valid.canonical().length() > MAX_CHOICE_LENGTH) {
             return BallotCheck.invalid(
                     "choice",
                     "ballot-size",
                     "The choice is too long. As JSON it may have at most %d characters."
-                            .formatted(LONGEST_CHOICE));
+                            .formatted(MAX_CHOICE_LENGTH));
         }
         return check;
     }
@@ -123,7 +123,7 @@ public record Box(
             return SECRET_COUNTER;
         }
         return system().countsByWeight() && !isInUrn(choice)
-                ? WeightedPatternTally.counter(valid(choice), weight)
+                ? WeightedPatternTally.counter(parseChoice(choice), weight)
                 : choice;
     }
 
@@ -133,12 +133,12 @@ public record Box(
     }
 
     /** Parses a stored choice. */
-    public Choice valid(String stored) {
-        return valid(StrictJson.parse(stored).orElseThrow());
+    public Choice parseChoice(String stored) {
+        return parseChoice(StrictJson.parse(stored).orElseThrow());
     }
 
     /** Converts a stored choice from JSON. An encrypted choice counts for no option. */
-    public Choice valid(JsonNode stored) {
+    public Choice parseChoice(JsonNode stored) {
         if (rules.isSecret()) {
             return new Choice.Approved(Collections.emptySortedSet());
         }

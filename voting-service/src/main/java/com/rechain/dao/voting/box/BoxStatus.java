@@ -51,7 +51,7 @@ public record BoxStatus(
     }
 
     /** A copy with a different end time. */
-    public BoxStatus ending(Instant end) {
+    public BoxStatus withEnd(Instant end) {
         return new BoxStatus(proposalId, state, outcome, startsAt, end, delegated);
     }
 

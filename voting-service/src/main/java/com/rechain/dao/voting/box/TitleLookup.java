@@ -36,11 +36,11 @@ public class TitleLookup {
     public @Nullable String of(UUID proposalId) {
         return reads.read(connection ->
                         Sql.of(TITLE).with(proposalId).first(connection, row -> row.getString(1)))
-                .orElseGet(() -> find(List.of(proposalId)).get(proposalId));
+                .orElseGet(() -> fetchAndStore(List.of(proposalId)).get(proposalId));
     }
 
     /** Fetches and stores the titles of up to 100 proposals. Some may be missing. */
-    public Map<UUID, String> find(List<UUID> proposalIds) {
+    public Map<UUID, String> fetchAndStore(List<UUID> proposalIds) {
         if (proposalIds.isEmpty()) {
             return Map.of();
         }

@@ -181,20 +181,20 @@ public class BallotService {
     private CompletionStage<SubmitOutcome> write(SubmittedBallot cast) {
         return writer.cast(cast)
                 .thenCompose(response -> {
-                    SubmitOutcome outcome = decided(cast.box(), response);
+                    SubmitOutcome outcome = announceIfStored(cast.box(), response);
                     return response.freshness() == 0
                             ? CompletableFuture.completedStage(outcome)
-                            : writes.note(cast.voterId(), response.freshness())
+                            : writes.recordWrite(cast.voterId(), response.freshness())
                                     .thenApply(_ -> outcome);
                 });
     }
 
-    private SubmitOutcome decided(Box box, CastResponse response) {
+    private SubmitOutcome announceIfStored(Box box, CastResponse response) {
         if (response.outcome() instanceof Accepted || response.outcome() instanceof Replaced) {
             if (!box.rules().isSecret()) {
                 secrets.noteOpenBallot();
             }
-            outbox.inserted();
+            outbox.notifyInserted();
             announcer.tallyChanged(box.proposalId());
             changes.ballotsCommitted(box.proposalId(), response.freshness());
         }

@@ -28,21 +28,21 @@ import org.jspecify.annotations.Nullable;
 /** Reads the log: its head from the primary, and tiles from the replica if that has them. */
 @ApplicationScoped
 public class LogReads {
-    private final PrimaryFirstReads newest;
+    private final PrimaryFirstReads primaryFirst;
     private final ReplicaReads replica;
     private volatile @Nullable Instant began;
 
-    LogReads(PrimaryFirstReads newest, ReplicaReads replica) {
-        this.newest = newest;
+    LogReads(PrimaryFirstReads primaryFirst, ReplicaReads replica) {
+        this.primaryFirst = primaryFirst;
         this.replica = replica;
     }
 
     public LogHead head() {
-        return newest.read(LogHeadRows::find);
+        return primaryFirst.read(LogHeadRows::find);
     }
 
     public List<LogKeyRows.PublishedKey> keys() {
-        return newest.read(LogKeyRows::all);
+        return primaryFirst.read(LogKeyRows::all);
     }
 
     /** Whether the public log already existed at this time. */
@@ -70,7 +70,7 @@ public class LogReads {
     Optional<InclusionProof> proof(LogEntry entry) {
         return head().newest()
                 .flatMap(signed ->
-                        newest.read(connection -> LogEntryRows.position(connection, entry))
+                        primaryFirst.read(connection -> LogEntryRows.position(connection, entry))
                                 .filter(position -> position < signed.size())
                                 .map(position -> proof(position, signed)));
     }
@@ -104,7 +104,7 @@ public class LogReads {
                 connection ->
                         Optional.of(parts(connection, tile))
                                 .filter(parts -> parts.size() == tile.width());
-        return replica.read(0, query).value().or(() -> newest.read(query));
+        return replica.read(0, query).value().or(() -> primaryFirst.read(query));
     }
 
     private static List<byte[]> parts(Connection connection, Tile tile) throws SQLException {

@@ -53,7 +53,7 @@ public final class Hall {
         meeting.json()
                 .withObjectProperty("details")
                 .setAll((ObjectNode) StrictJson.parse(details).orElseThrow());
-        meeting.changed();
+        meeting.markChanged();
         return this;
     }
 

@@ -47,9 +47,9 @@ public final class ContractWallet implements Wallet {
     }
 
     /** From the next block on, earlier signatures are invalid, and the new owner signs. */
-    public void changeOwner(Signer next) {
-        chain.send(owner.address(), address, call("changeOwner(address)", next.address()));
-        owner = next;
+    public void changeOwner(Signer newOwner) {
+        chain.send(owner.address(), address, call("changeOwner(address)", newOwner.address()));
+        owner = newOwner;
     }
 
     @Override

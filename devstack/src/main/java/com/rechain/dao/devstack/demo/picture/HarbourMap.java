@@ -35,12 +35,12 @@ final class HarbourMap {
         canvas.fill(land());
         canvas.setColor(PARK);
         canvas.fill(new RoundRectangle2D.Double(1_120, 90, 330, 190, 60, 60));
-        roads(canvas);
-        buildings(canvas);
-        place(canvas, 1, 420, 800);
-        place(canvas, 2, 640, 250);
-        place(canvas, 3, 905, 500);
-        place(canvas, 4, 1_380, 420);
+        drawRoads(canvas);
+        drawBuildings(canvas);
+        drawMarker(canvas, 1, 420, 800);
+        drawMarker(canvas, 2, 640, 250);
+        drawMarker(canvas, 3, 905, 500);
+        drawMarker(canvas, 4, 1_380, 420);
     }
 
     /** The shore: a quay around the basin, and a pier in the south for the ferry. */
@@ -62,7 +62,7 @@ final class HarbourMap {
         return land;
     }
 
-    private static void roads(Graphics2D canvas) {
+    private static void drawRoads(Graphics2D canvas) {
         Path2D roads = new Path2D.Double();
         roads.moveTo(0, 330);
         roads.lineTo(1_040, 330);
@@ -77,7 +77,7 @@ final class HarbourMap {
         canvas.draw(roads);
     }
 
-    private static void buildings(Graphics2D canvas) {
+    private static void drawBuildings(Graphics2D canvas) {
         canvas.setColor(BUILDING);
         // The fish market, the harbour office, and houses along the road.
         canvas.fill(new RoundRectangle2D.Double(520, 60, 300, 130, 12, 12));
@@ -88,7 +88,7 @@ final class HarbourMap {
         }
     }
 
-    private static void place(Graphics2D canvas, int number, double x, double y) {
+    private static void drawMarker(Graphics2D canvas, int number, double x, double y) {
         Graphics2D own = (Graphics2D) canvas.create();
         own.translate(x, y);
         own.setColor(Color.WHITE);

@@ -26,9 +26,9 @@ final class HarbourViews {
         canvas.fillRect(0, 0, 512, 512);
         canvas.setColor(SUN);
         canvas.fill(new Ellipse2D.Double(296, 84, 104, 104));
-        boat(canvas, 256, 352, 1.5);
+        drawBoat(canvas, 256, 352, 1.5);
         for (int row = 0; row < 3; row++) {
-            wave(canvas, 512, 384 + 40 * row, 64, row % 2 * 32.0);
+            drawWave(canvas, 512, 384 + 40 * row, 64, row % 2 * 32.0);
         }
     }
 
@@ -40,7 +40,7 @@ final class HarbourViews {
         canvas.setColor(new Color(0x1b8a9c));
         canvas.fillRect(0, 300, 512, 212);
         for (int row = 0; row < 3; row++) {
-            wave(canvas, 512, 350 + 52 * row, 128, row % 2 * 64.0);
+            drawWave(canvas, 512, 350 + 52 * row, 128, row % 2 * 64.0);
         }
     }
 
@@ -49,19 +49,19 @@ final class HarbourViews {
         canvas.fillRect(0, 0, 1_600, 320);
         canvas.setColor(new Color(0xffe3ad));
         canvas.fill(new Ellipse2D.Double(1_120, 190, 130, 130));
-        hills(canvas);
-        houses(canvas);
+        drawHills(canvas);
+        drawHouses(canvas);
         canvas.setPaint(new GradientPaint(0, 320, new Color(0x2a6f82), 0, 500, DEEP));
         canvas.fillRect(0, 320, 1_600, 180);
-        boat(canvas, 330, 400, 0.9);
-        boat(canvas, 1_010, 370, 0.5);
-        boat(canvas, 1_330, 430, 1.1);
+        drawBoat(canvas, 330, 400, 0.9);
+        drawBoat(canvas, 1_010, 370, 0.5);
+        drawBoat(canvas, 1_330, 430, 1.1);
         for (int row = 0; row < 4; row++) {
-            wave(canvas, 1_600, 410 + 24 * row, 80, row * 27.0);
+            drawWave(canvas, 1_600, 410 + 24 * row, 80, row * 27.0);
         }
     }
 
-    private static void hills(Graphics2D canvas) {
+    private static void drawHills(Graphics2D canvas) {
         canvas.setColor(new Color(0x476a6f));
         Path2D hills = new Path2D.Double();
         hills.moveTo(0, 320);
@@ -71,7 +71,7 @@ final class HarbourViews {
         canvas.fill(hills);
     }
 
-    private static void houses(Graphics2D canvas) {
+    private static void drawHouses(Graphics2D canvas) {
         for (int n = 0; n < 14; n++) {
             double x = 60 + 64.0 * n;
             double wall = 46 + n * 29 % 34;
@@ -91,7 +91,7 @@ final class HarbourViews {
     }
 
     /** Draws a boat with the bottom of its hull at (x, y). */
-    private static void boat(Graphics2D canvas, double x, double y, double scale) {
+    private static void drawBoat(Graphics2D canvas, double x, double y, double scale) {
         Graphics2D own = (Graphics2D) canvas.create();
         own.translate(x, y);
         own.scale(scale, scale);
@@ -119,7 +119,7 @@ final class HarbourViews {
         return triangle;
     }
 
-    private static void wave(Graphics2D canvas, int width, int y, int length, double shift) {
+    private static void drawWave(Graphics2D canvas, int width, int y, int length, double shift) {
         Path2D wave = new Path2D.Double();
         wave.moveTo(-shift, y);
         for (double x = -shift; x < width; x += length) {

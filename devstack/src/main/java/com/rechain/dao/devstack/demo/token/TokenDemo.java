@@ -27,7 +27,7 @@ public final class TokenDemo {
     private static final int CONFLICT = 409;
 
     private final TokenScript script = TokenScript.shipped();
-    private final ApiClient anyone;
+    private final ApiClient anonymous;
     private final String contract;
     private final String tokenPath;
 
@@ -36,7 +36,7 @@ public final class TokenDemo {
         this.tokenPath = "/api/v1/chains/%d/tokens/%s".formatted(LocalChain.ID, contract);
 
         // With retries, because services that have just started may refuse some requests.
-        this.anyone = ApiClient.of(gateway).withAttempts(5);
+        this.anonymous = ApiClient.of(gateway).withAttempts(5);
     }
 
     /** The community's name in URLs. */
@@ -77,17 +77,17 @@ public final class TokenDemo {
                     .orFail();
         }
         awaitState(founder, tokenPath, "READY");
-        List<String> present =
-                anyone.get(PROPOSALS + "?limit=100&spaceId=" + space)
+        List<String> existingTitles =
+                anonymous.get(PROPOSALS + "?limit=100&spaceId=" + space)
                         .orFail()
                         .json()
                         .findValuesAsText("title");
         Instant begun = Instant.now();
         for (Vote vote : script.votes()) {
-            if (!present.contains(String.valueOf(vote.draft().get("title")))) {
+            if (!existingTitles.contains(String.valueOf(vote.draft().get("title")))) {
                 // Extends the last (short) vote by the time taken so far, for slow machines.
                 Instant now = Instant.now();
-                hold(
+                holdVote(
                         vote,
                         founder,
                         space,
@@ -95,13 +95,13 @@ public final class TokenDemo {
             }
         }
         new DemoPictures(space)
-                .key(Drawing.TIDE_LOGO.fileName(), founder)
+                .uploadDrawing(Drawing.TIDE_LOGO.fileName(), founder)
                 .ifPresent(key ->
                         founder.update("PATCH", "/api/v1/spaces/" + space, _ -> Map.of("logo", key))
                                 .orFail());
     }
 
-    private void hold(Vote vote, ApiClient author, String space, Instant end) {
+    private void holdVote(Vote vote, ApiClient author, String space, Instant end) {
         Map<String, Object> draft = new HashMap<>(vote.draft());
         draft.put("spaceId", space);
         draft.put("endsAt", end.toString());
@@ -120,13 +120,13 @@ public final class TokenDemo {
             body.put("reason", ballot.reason());
         }
         JsonNode typedData =
-                anyone.post(path + "/typed-data", body).orFail().json().required("typedData");
+                anonymous.post(path + "/typed-data", body).orFail().json().required("typedData");
         body.put("signature", voter.signTypedData(typedData));
-        return anyone.put(path, body).orFail();
+        return anonymous.put(path, body).orFail();
     }
 
     private ApiClient signIn(Signer wallet, String name) {
-        ApiClient api = SignedIn.withWallet(anyone, wallet).api();
+        ApiClient api = SignedIn.withWallet(anonymous, wallet).api();
         api.update("PATCH", "/api/v1/users/me", _ -> Map.of("displayName", name)).orFail();
         return api;
     }

@@ -136,7 +136,7 @@ final class ReleasedPlatform implements AutoCloseable {
                 Connection owner =
                         backing.primary()
                                 .connect(
-                                        SchemaRole.OWNER.in(schema, backing.secrets()),
+                                        SchemaRole.OWNER.accountIn(schema, backing.secrets()),
                                         schema.schemaName())) {
             if (dump == null) {
                 throw new IOException("There is no test resource " + name);

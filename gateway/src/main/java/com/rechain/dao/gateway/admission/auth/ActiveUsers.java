@@ -26,7 +26,7 @@ final class ActiveUsers {
     }
 
     /** Records that {@code user} sent an access token that is valid until {@code end}. */
-    void seen(UUID user, Instant end) {
+    void recordSeen(UUID user, Instant end) {
         // Most requests repeat a known token, and a read is cheaper than a write.
         if (!end.equals(signedIn.getIfPresent(user))) {
             signedIn.put(user, end);

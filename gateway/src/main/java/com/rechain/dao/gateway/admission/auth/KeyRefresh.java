@@ -36,7 +36,7 @@ public final class KeyRefresh {
     private final AuthConfig config;
     private final HttpClient http;
     private final AtomicInteger turn = new AtomicInteger();
-    private final AtomicLong lastUnknown;
+    private final AtomicLong lastUnknownKeyRefresh;
     private final Set<Instance> refusing = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private volatile boolean failing;
@@ -51,7 +51,7 @@ public final class KeyRefresh {
                         new HttpClientOptions()
                                 .setConnectTimeout(TIMEOUT_MILLIS)
                                 .setDecoderInitialBufferSize(1024));
-        this.lastUnknown = new AtomicLong(System.nanoTime() - config.unknownKeyPause().toNanos());
+        this.lastUnknownKeyRefresh = new AtomicLong(System.nanoTime() - config.unknownKeyPause().toNanos());
     }
 
     /** Fetches the keys now and then periodically. */
@@ -79,44 +79,44 @@ public final class KeyRefresh {
 
     private void refreshForUnknownKey() {
         long now = System.nanoTime();
-        long last = lastUnknown.get();
+        long last = lastUnknownKeyRefresh.get();
         // Limits the rate: callers could invent key ids to flood user-service with requests.
         boolean due = now - last >= config.unknownKeyPause().toNanos();
-        if (due && !stopped && lastUnknown.compareAndSet(last, now)) {
+        if (due && !stopped && lastUnknownKeyRefresh.compareAndSet(last, now)) {
             refresh();
         }
     }
 
     private Future<Void> refresh() {
-        Instance asked = upstreams.of(Service.USER).inTurn(turn.getAndIncrement()).orElse(null);
-        if (asked == null) {
+        Instance instance = upstreams.of(Service.USER).roundRobin(turn.getAndIncrement()).orElse(null);
+        if (instance == null) {
             return Future.succeededFuture();
         }
         RequestOptions options =
                 new RequestOptions()
                         .setMethod(HttpMethod.GET)
-                        .setServer(asked.socket())
-                        .setHost(asked.address().host())
-                        .setPort(asked.address().port())
+                        .setServer(instance.socket())
+                        .setHost(instance.address().host())
+                        .setPort(instance.address().port())
                         .setURI(PATH)
                         .setTimeout(TIMEOUT_MILLIS);
         return http.request(options)
                 .compose(request -> request.send().compose(KeyRefresh::body))
                 .compose(this::replace)
                 .onSuccess(_ -> failing = false)
-                .onFailure(failure -> warn(asked, failure))
-                .onFailure(failure -> noteRefusal(asked, failure));
+                .onFailure(failure -> warn(instance, failure))
+                .onFailure(failure -> noteRefusal(instance, failure));
     }
 
     /**
      * Stops waiting for the first keys once every user-service instance has failed with an error.
      * Timeouts do not count, because a slow instance may still answer.
      */
-    private void noteRefusal(Instance asked, Throwable failure) {
+    private void noteRefusal(Instance instance, Throwable failure) {
         boolean slow =
                 failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;
         if (keys.awaited() && !slow) {
-            refusing.add(asked);
+            refusing.add(instance);
             if (refusing.containsAll(upstreams.of(Service.USER).instances())) {
                 keys.stopWaiting();
             }
@@ -138,12 +138,12 @@ public final class KeyRefresh {
         }
     }
 
-    private void warn(Instance asked, Throwable failure) {
+    private void warn(Instance instance, Throwable failure) {
         // Log only the first of several failures in a row, because retries are frequent.
         if (!failing && !stopped) {
             LOG.warnf(
                     "Failed to fetch the keys for access tokens from %s: %s. %s; will retry",
-                    asked.address(),
+                    instance.address(),
                     failure.getMessage(),
                     keys.loaded()
                             ? "Using the last known keys"

@@ -46,7 +46,7 @@ final class SignInRoutes {
     }
 
     /** Whether {@code method} on the path of {@code uri} needs an access token. */
-    boolean include(HttpMethod method, String uri) {
+    boolean needsAccessToken(HttpMethod method, String uri) {
         Route route = operations.find(uri);
         return route != null
                 && route.methods().contains(method == HttpMethod.HEAD ? HttpMethod.GET : method);

@@ -64,7 +64,7 @@ public final class TokenCheck {
         }
         return switch (verifier.verify(value.substring(SCHEME.length()).trim())) {
             case TokenVerdict.Accepted(VerifiedToken token) -> {
-                activeUsers.seen(token.userId(), token.expiresAt());
+                activeUsers.recordSeen(token.userId(), token.expiresAt());
                 yield new Genuine(token);
             }
             case TokenVerdict.Refused(TokenFlaw flaw, String reason) -> {
@@ -95,7 +95,7 @@ public final class TokenCheck {
     }
 
     private AuthVerdict refuse(HttpServerRequest request, TokenFlaw flaw) {
-        return signInRoutes.include(request.method(), request.uri())
+        return signInRoutes.needsAccessToken(request.method(), request.uri())
                 ? new Refused(GatewayProblem.UNAUTHENTICATED.with(flaw.text()))
                 : IGNORED;
     }

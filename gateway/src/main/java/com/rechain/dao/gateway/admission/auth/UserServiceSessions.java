@@ -47,12 +47,12 @@ public final class UserServiceSessions implements EndedSessionsSource {
     }
 
     private URI next() {
-        Instance asked = upstreams.of(Service.USER).inTurn(turn++).orElseThrow();
-        String host = asked.address().host();
+        Instance instance = upstreams.of(Service.USER).roundRobin(turn++).orElseThrow();
+        String host = instance.address().host();
         return URI.create(
                 "http://%s:%d"
                         .formatted(
                                 host.contains(":") ? "[" + host + "]" : host,
-                                asked.address().port()));
+                                instance.address().port()));
     }
 }

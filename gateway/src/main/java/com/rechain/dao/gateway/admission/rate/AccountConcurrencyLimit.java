@@ -15,14 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 final class AccountConcurrencyLimit {
-    static final int AT_A_TIME = 6;
-    static final int FLOOD = 50;
-    static final int MOST_WAITING = 200;
+    static final int MAX_RUNNING = 6;
+    static final int FLOOD_THRESHOLD = 50;
+    static final int MAX_WAITING = 200;
 
     /** In a flood, the pause after a request is its duration times this factor. */
-    private static final int PAUSE = 9;
+    private static final int PAUSE_FACTOR = 9;
 
-    private static final long LONGEST_PAUSE = Duration.ofMillis(250).toNanos();
+    private static final long MAX_PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
     private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
     private final long factor;
@@ -40,46 +40,46 @@ final class AccountConcurrencyLimit {
         this.factor = factor;
     }
 
-    long mostWaiting() {
-        return MOST_WAITING * factor;
+    long maxWaiting() {
+        return MAX_WAITING * factor;
     }
 
     /** Whether the account's queue is full. */
     boolean isFull(UUID account) {
         Line line = lines.get(account);
-        return line != null && line.length >= mostWaiting();
+        return line != null && line.length >= maxWaiting();
     }
 
     /**
-     * Returns true if the request may run now. Otherwise queues it and runs {@code later} once it
+     * Returns true if the request may run now. Otherwise queues it and runs {@code onAdmitted} once it
      * is admitted. In both cases {@link #leave} must follow, unless {@link #withdraw} succeeds.
      */
-    boolean enter(UUID account, Runnable later) {
-        boolean[] goes = {false};
+    boolean enter(UUID account, Runnable onAdmitted) {
+        boolean[] admitted = {false};
         lines.compute(
                 account,
                 (_, known) -> {
                     Line line = known == null ? new Line() : known;
-                    goes[0] = line.waiting.isEmpty() && line.running < AT_A_TIME * factor;
-                    if (goes[0]) {
+                    admitted[0] = line.waiting.isEmpty() && line.running < MAX_RUNNING * factor;
+                    if (admitted[0]) {
                         line.running = line.running + 1;
                     } else {
-                        line.waiting.add(later);
+                        line.waiting.add(onAdmitted);
                         line.length = line.waiting.size();
-                        line.flooding |= line.length >= FLOOD * factor;
+                        line.flooding |= line.length >= FLOOD_THRESHOLD * factor;
                     }
                     return line;
                 });
-        return goes[0];
+        return admitted[0];
     }
 
     /** Removes a request from the queue. Returns false if it is no longer queued. */
-    boolean withdraw(UUID account, Runnable later) {
+    boolean withdraw(UUID account, Runnable onAdmitted) {
         boolean[] waited = {false};
         lines.computeIfPresent(
                 account,
                 (_, line) -> {
-                    waited[0] = line.waiting.remove(later);
+                    waited[0] = line.waiting.remove(onAdmitted);
                     line.length = line.waiting.size();
                     line.flooding &= !line.waiting.isEmpty();
                     return line;
@@ -98,9 +98,9 @@ final class AccountConcurrencyLimit {
     }
 
     /** Nanoseconds to wait before {@link #leave}, for a request that lasted {@code took}. */
-    long pause(UUID account, long took) {
+    long pauseNanos(UUID account, long took) {
         Line line = lines.get(account);
-        return line != null && line.flooding ? Math.min(PAUSE * took, LONGEST_PAUSE) : 0;
+        return line != null && line.flooding ? Math.min(PAUSE_FACTOR * took, MAX_PAUSE_NANOS) : 0;
     }
 
     /** Releases a request's slot, and admits the next queued request if the limit allows. */

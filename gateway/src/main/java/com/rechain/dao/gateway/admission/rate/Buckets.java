@@ -23,7 +23,7 @@ public final class Buckets implements Subscriber {
     /** Beyond this number, the buckets of the least active callers are evicted. */
     private static final int MAX_BUCKETS = 50_000;
 
-    private static final Duration KEPT = Duration.ofHours(2);
+    private static final Duration IDLE_EXPIRY = Duration.ofHours(2);
     private static final int FIELDS = 5;
 
     private final String sender = UUID.randomUUID().toString();
@@ -42,7 +42,7 @@ public final class Buckets implements Subscriber {
         this.buckets =
                 Caffeine.newBuilder()
                         .maximumSize(MAX_BUCKETS)
-                        .expireAfterAccess(KEPT)
+                        .expireAfterAccess(IDLE_EXPIRY)
                         .ticker(ticker)
                         .executor(Runnable::run)
                         .build();

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Counts the requests of each caller, and refuses those beyond a limit. Never blocks. */
 public final class RateLimiter {
     private static final Logger LOG = Logger.getLogger(RateLimiter.class);
-    private static final String TURNS = "dao.gateway.turns";
+    private static final String CONCURRENCY_METRIC = "dao.gateway.turns";
 
     private final Buckets buckets;
-    private final AccountConcurrencyLimit turns;
+    private final AccountConcurrencyLimit concurrencyLimit;
     private final long longestWaitMillis;
     private final RequestHeaders headers;
     private final MeterRegistry registry;
@@ -41,15 +41,15 @@ public final class RateLimiter {
             RequestHeaders headers,
             MeterRegistry registry) {
         this.buckets = buckets;
-        this.turns = new AccountConcurrencyLimit(config.factor());
+        this.concurrencyLimit = new AccountConcurrencyLimit(config.factor());
         this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
         this.signatures = new RefusedSignatures(buckets, headers);
-        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::running)
+        Gauge.builder(CONCURRENCY_METRIC, concurrencyLimit, AccountConcurrencyLimit::running)
                 .tag("state", "running")
                 .register(registry);
-        Gauge.builder(TURNS, turns, AccountConcurrencyLimit::waiting)
+        Gauge.builder(CONCURRENCY_METRIC, concurrencyLimit, AccountConcurrencyLimit::waiting)
                 .tag("state", "waiting")
                 .register(registry);
         // Registers all counters at 0, because rate queries need a first value.
@@ -96,10 +96,10 @@ public final class RateLimiter {
             Traffic traffic,
             Runnable forward) {
         UUID account =
-                token != null && kind.takesTurns() && traffic == Traffic.PLAIN
+                token != null && kind.isConcurrencyLimited() && traffic == Traffic.PLAIN
                         ? token.userId()
                         : null;
-        if (account != null && turns.isFull(account)) {
+        if (account != null && concurrencyLimit.isFull(account)) {
             refuseToWait(call, kind);
             return;
         }
@@ -109,7 +109,7 @@ public final class RateLimiter {
         } else if (account == null) {
             forward.run();
         } else {
-            inTurn(call, kind, account, forward);
+            forwardOrQueue(call, kind, account, forward);
         }
     }
 
@@ -120,23 +120,23 @@ public final class RateLimiter {
     private void admitFirstBallot(Call call, UUID voter, Runnable forward) {
         if (!ballots.isOftenRefused(voter)) {
             forward.run();
-        } else if (turns.isFull(voter)) {
+        } else if (concurrencyLimit.isFull(voter)) {
             refuseToWait(call, RequestKind.BALLOT_CHANGES);
         } else {
-            inTurn(call, RequestKind.BALLOT_CHANGES, voter, forward);
+            forwardOrQueue(call, RequestKind.BALLOT_CHANGES, voter, forward);
         }
     }
 
-    private void inTurn(Call call, RequestKind kind, UUID account, Runnable forward) {
+    private void forwardOrQueue(Call call, RequestKind kind, UUID account, Runnable forward) {
         Context loop = call.vertx().getOrCreateContext();
-        Runnable later =
+        Runnable onAdmitted =
                 () ->
                         loop.runOnContext(_ -> {
-                            call.startAgain();
-                            go(call, account, forward);
+                            call.restartClock();
+                            forwardAndRelease(call, account, forward);
                         });
-        if (turns.enter(account, later)) {
-            go(call, account, forward);
+        if (concurrencyLimit.enter(account, onAdmitted)) {
+            forwardAndRelease(call, account, forward);
             return;
         }
         long deadline =
@@ -144,27 +144,27 @@ public final class RateLimiter {
                         .setTimer(
                                 longestWaitMillis,
                                 _ -> {
-                                    if (turns.withdraw(account, later)) {
+                                    if (concurrencyLimit.withdraw(account, onAdmitted)) {
                                         refuseToWait(call, kind);
                                     }
                                 });
         call.end().always(() -> call.vertx().cancelTimer(deadline));
-        call.end().ifCutOff(() -> turns.withdraw(account, later));
+        call.end().ifCutOff(() -> concurrencyLimit.withdraw(account, onAdmitted));
     }
 
-    private void go(Call call, UUID account, Runnable forward) {
+    private void forwardAndRelease(Call call, UUID account, Runnable forward) {
         if (call.callerDisconnected()) {
-            turns.leave(account);
+            concurrencyLimit.leave(account);
             return;
         }
         call.end()
                 .always(() -> {
                     long millis =
-                            turns.pause(account, System.nanoTime() - call.startedAt()) / 1_000_000;
+                            concurrencyLimit.pauseNanos(account, System.nanoTime() - call.startedAt()) / 1_000_000;
                     if (millis == 0) {
-                        turns.leave(account);
+                        concurrencyLimit.leave(account);
                     } else {
-                        call.vertx().setTimer(millis, _ -> turns.leave(account));
+                        call.vertx().setTimer(millis, _ -> concurrencyLimit.leave(account));
                     }
                 });
         forward.run();
@@ -176,10 +176,10 @@ public final class RateLimiter {
                 .putHeader(
                         "RateLimit-Policy",
                         "\"waiting-per-account\";q="
-                                + turns.mostWaiting()
+                                + concurrencyLimit.maxWaiting()
                                 + ";qu=\"concurrent-requests\"")
                 .putHeader("RateLimit", "\"waiting-per-account\";r=0;t=1");
-        GatewayResponses.problemAfterBody(
+        GatewayResponses.sendProblemAfterBody(
                 call,
                 GatewayProblem.TOO_MANY_REQUESTS
                         .with(
@@ -226,7 +226,7 @@ public final class RateLimiter {
                         refusal.quota(),
                         window,
                         wait);
-        GatewayResponses.problemAfterBody(
+        GatewayResponses.sendProblemAfterBody(
                 call,
                 GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(wait)));
     }

@@ -98,7 +98,7 @@ enum RequestKind {
     }
 
     /** Whether the account's concurrency limit applies; not to slow files or urgent ballots. */
-    boolean takesTurns() {
+    boolean isConcurrencyLimited() {
         return this != FILES && this != BALLOT_CHANGES;
     }
 

@@ -20,7 +20,7 @@ final class StoredBallots {
     /** More refusals a minute than this indicate a script. */
     static final int MANY_REFUSALS = 60;
 
-    private static final int ID_FROM = "/api/v1/proposals/".length();
+    private static final int PROPOSAL_ID_OFFSET = "/api/v1/proposals/".length();
 
     private final Cache<Key, Boolean> stored =
             Caffeine.newBuilder().maximumSize(MAX_BALLOTS).executor(Runnable::run).build();
@@ -40,7 +40,7 @@ final class StoredBallots {
             return false;
         }
         String uri = call.request().uri();
-        String proposal = uri.substring(ID_FROM, uri.indexOf('/', ID_FROM));
+        String proposal = uri.substring(PROPOSAL_ID_OFFSET, uri.indexOf('/', PROPOSAL_ID_OFFSET));
         Key key = new Key(voter, proposal.toLowerCase(Locale.ROOT));
         if (stored.getIfPresent(key) != null) {
             return false;

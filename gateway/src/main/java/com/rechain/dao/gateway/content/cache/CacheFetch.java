@@ -108,7 +108,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         int status = received.status();
         if (status == 304 && previous != null) {
             received.discard();
-            revalidated(previous, Freshness.of(200, received.headers(), cache.config()));
+            finishRevalidation(previous, Freshness.of(200, received.headers(), cache.config()));
         } else if (status >= 500 && previousReplacesError()) {
             received.discard();
             sendPrevious();
@@ -117,7 +117,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
             freshness = found;
             response = received;
             if (found == null || announcesTooMuch(received.headers())) {
-                notCacheable(status < 500, received::relayTo, received::cancel);
+                relayUncached(status < 500, received::relayTo, received::cancel);
             } else {
                 received.collect(cache.largestBody(), this);
             }
@@ -137,7 +137,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
 
     @Override
     public void tooLarge(ServiceResponse.PartialBody body) {
-        notCacheable(true, body::relayTo, body::cancel);
+        relayUncached(true, body::relayTo, body::cancel);
     }
 
     @Override
@@ -157,7 +157,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         resumeAll(request -> cache.sendProblem(request, problem));
     }
 
-    private void revalidated(CachedResponse old, @Nullable Freshness lifetime) {
+    private void finishRevalidation(CachedResponse old, @Nullable Freshness lifetime) {
         if (lifetime == null) {
             resumeAll(request -> cache.forward(request, CacheResult.PASS));
         } else {
@@ -167,7 +167,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
 
     private void finish(CachedResponse fetched) {
         cache.store(key, fetched);
-        cache.metrics().loaded(route, System.nanoTime() - startedAt);
+        cache.metrics().recordLoad(route, System.nanoTime() - startedAt);
         send(fetched, CacheResult.MISS, CacheResult.COLLAPSED);
     }
 
@@ -191,7 +191,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
     }
 
     /** Streams the response to the first caller; the others send requests of their own. */
-    private void notCacheable(boolean remember, Consumer<Call> relay, Runnable drop) {
+    private void relayUncached(boolean remember, Consumer<Call> relay, Runnable drop) {
         if (remember) {
             cache.rememberNotCacheable(key);
         }
@@ -221,7 +221,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
     private List<WaitingRequest> closeForOthers() {
         List<WaitingRequest> waiting = takeOthers();
         // Called outside this lock to avoid a deadlock: joining locks the cache's map first.
-        cache.ended(key, this);
+        cache.removeFetch(key, this);
         return waiting;
     }
 

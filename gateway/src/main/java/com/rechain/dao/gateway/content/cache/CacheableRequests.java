@@ -18,7 +18,7 @@ final class CacheableRequests {
     private static final CharSequence FRESHNESS = HttpHeaders.createOptimized("Freshness-Token");
 
     /** With one of these headers the response can be different for each caller. */
-    private static final CharSequence[] INDIVIDUAL = {
+    private static final CharSequence[] PER_CALLER_HEADERS = {
         HttpHeaders.AUTHORIZATION,
         FRESHNESS,
         HttpHeaders.COOKIE,
@@ -37,7 +37,7 @@ final class CacheableRequests {
             return false;
         }
         MultiMap headers = call.request().headers();
-        for (CharSequence name : INDIVIDUAL) {
+        for (CharSequence name : PER_CALLER_HEADERS) {
             if (headers.contains(name)) {
                 return false;
             }

@@ -62,14 +62,14 @@ final class CachedResponse implements CacheEntry {
 
     /** Whether the response was purged after it had been requested. */
     boolean isOutdated(PurgeHistory purges) {
-        long now = purges.count();
-        if (checkedPurges == now) {
+        long purgeCount = purges.count();
+        if (checkedPurges == purgeCount) {
             return false;
         }
         if (purges.purgedSince(purgesBefore, content.tags())) {
             return true;
         }
-        checkedPurges = now;
+        checkedPurges = purgeCount;
         return false;
     }
 
@@ -80,21 +80,21 @@ final class CachedResponse implements CacheEntry {
 
     /** For how many seconds the response has been stale, rounded up. */
     long secondsStale(long now) {
-        return TimeUnit.MILLISECONDS.toSeconds(millis(now) - freshness.fresh() + 999);
+        return TimeUnit.MILLISECONDS.toSeconds(ageMillis(now) - freshness.fresh() + 999);
     }
 
     boolean isFresh(long now) {
-        return millis(now) < freshness.fresh();
+        return ageMillis(now) < freshness.fresh();
     }
 
     /** Whether the response may be sent while a new one is fetched. */
     boolean isUsableWhileFetching(long now) {
-        return millis(now) < freshness.stale();
+        return ageMillis(now) < freshness.stale();
     }
 
     /** Whether the response may be sent instead of an error. */
     boolean isUsableOnError(long now) {
-        return millis(now) < freshness.onError();
+        return ageMillis(now) < freshness.onError();
     }
 
     @Override
@@ -113,14 +113,14 @@ final class CachedResponse implements CacheEntry {
 
     /** Whether the caller's copy, named by {@code ifNoneMatch}, is current (RFC 9110, 13.1.2). */
     boolean matches(String ifNoneMatch) {
-        return content.status() == 200 && IfNoneMatch.names(ifNoneMatch, content.etag());
+        return content.status() == 200 && IfNoneMatch.matches(ifNoneMatch, content.etag());
     }
 
     boolean hasEntityTag() {
         return content.headers().contains(HttpHeaders.ETAG);
     }
 
-    private long millis(long now) {
+    private long ageMillis(long now) {
         return TimeUnit.NANOSECONDS.toMillis(now - createdAt);
     }
 }

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 record Freshness(long age, long fresh, long stale, long onError) {
     private static final int SECOND = 1_000;
     private static final Duration LONGEST_IMMUTABLE = Duration.ofDays(365);
-    private static final Set<String> IN_THE_KEY =
+    private static final Set<String> ALLOWED_VARY_HEADERS =
             Set.of("accept-encoding", "authorization", "freshness-token", "cookie", "origin");
 
-    private static final Set<String> FORBIDDING = Set.of("private", "no-store", "no-cache");
+    private static final Set<String> UNCACHEABLE_DIRECTIVES = Set.of("private", "no-store", "no-cache");
 
     /** The lifetime of a response; null if it must not be stored. */
     static @Nullable Freshness of(int status, MultiMap headers, CacheConfig config) {
@@ -72,7 +72,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
         for (String field : fields) {
             for (String name : field.split(",", -1)) {
                 String plain = name.trim().toLowerCase(Locale.ROOT);
-                if (!plain.isEmpty() && !IN_THE_KEY.contains(plain)) {
+                if (!plain.isEmpty() && !ALLOWED_VARY_HEADERS.contains(plain)) {
                     return false;
                 }
             }
@@ -130,7 +130,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
                 case "max-age" -> maxAge = first(maxAge, value);
                 case "stale-while-revalidate" -> whileRevalidate = first(whileRevalidate, value);
                 case "stale-if-error" -> ifError = first(ifError, value);
-                case String other -> forbidden |= FORBIDDING.contains(other);
+                case String other -> forbidden |= UNCACHEABLE_DIRECTIVES.contains(other);
             }
         }
 

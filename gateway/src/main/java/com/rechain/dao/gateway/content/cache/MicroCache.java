@@ -53,7 +53,7 @@ public final class MicroCache implements PurgeTarget {
                         .expireAfter(Expiry.writing((CacheKey _, CacheEntry entry) -> life(entry)))
                         .evictionListener((_, _, cause) -> {
                             if (cause == RemovalCause.SIZE) {
-                                metrics.evicted();
+                                metrics.recordEviction();
                             }
                         })
                         .executor(Runnable::run)
@@ -84,14 +84,14 @@ public final class MicroCache implements PurgeTarget {
     @Override
     public void purge(Collection<String> tags) {
         purges.purge(tags);
-        metrics.purged(tags.size());
+        metrics.recordPurge(tags.size());
     }
 
     @Override
     public void purgeAll() {
         purges.purgeAll();
         entries.invalidateAll();
-        metrics.purgedAll();
+        metrics.recordPurgeAll();
     }
 
     /** While purges are not received, stale responses are sent only in place of errors. */
@@ -101,7 +101,7 @@ public final class MicroCache implements PurgeTarget {
     }
 
     /** The state and the statistics of the cache in this process. */
-    public CacheStatistics figures() {
+    public CacheStatistics statistics() {
         entries.cleanUp();
         return new CacheStatistics(
                 entries.estimatedSize(),
@@ -143,7 +143,7 @@ public final class MicroCache implements PurgeTarget {
         entries.put(key, CacheEntry.NotCacheable.forMillis(config.passFor().toMillis()));
     }
 
-    void ended(CacheKey key, CacheFetch fetch) {
+    void removeFetch(CacheKey key, CacheFetch fetch) {
         fetches.remove(key, fetch);
     }
 
@@ -164,11 +164,11 @@ public final class MicroCache implements PurgeTarget {
 
     void sendProblem(WaitingRequest request, Problem problem) {
         metrics.count(request.route(), CacheResult.MISS);
-        GatewayResponses.problem(request.call(), problem);
+        GatewayResponses.sendProblem(request.call(), problem);
     }
 
     void relay(WaitingRequest request, Consumer<Call> relay) {
-        note(request.call(), request.route(), CacheResult.MISS);
+        recordResult(request.call(), request.route(), CacheResult.MISS);
         relay.accept(request.call());
     }
 
@@ -234,11 +234,11 @@ public final class MicroCache implements PurgeTarget {
     }
 
     private void forward(Call call, Route route, Forwarder forwarder, CacheResult result) {
-        note(call, route, result);
+        recordResult(call, route, result);
         forwarder.forward(call, route);
     }
 
-    private void note(Call call, Route route, CacheResult result) {
+    private void recordResult(Call call, Route route, CacheResult result) {
         metrics.count(route, result);
         call.response().headers().set(PreparedResponses.CACHE_STATUS, result.field());
     }

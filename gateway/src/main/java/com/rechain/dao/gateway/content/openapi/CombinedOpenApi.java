@@ -53,7 +53,7 @@ public final class CombinedOpenApi {
         Map<String, String> renamings;
         do {
             renamings = conflicts(service, renamed);
-            renamings.forEach((old, now) -> rename(renamed, old, now));
+            renamings.forEach((oldReference, newReference) -> rename(renamed, oldReference, newReference));
         } while (!renamings.isEmpty());
         addPaths(renamed.path("paths"));
         addComponents(renamed.path("components"));
@@ -131,20 +131,20 @@ public final class CombinedOpenApi {
         return Character.toUpperCase(word.charAt(0)) + word.substring(1);
     }
 
-    private void rename(JsonNode description, String old, String now) {
-        String[] from = old.split("/");
+    private void rename(JsonNode description, String oldReference, String newReference) {
+        String[] from = oldReference.split("/");
         ObjectNode ofKind = (ObjectNode) description.path("components").path(from[2]);
         JsonNode component = ofKind.remove(from[3]);
-        if (ofKind.putIfAbsent(now.split("/")[3], component) != null) {
-            throw new IllegalStateException("Cannot rename %s: %s exists".formatted(old, now));
+        if (ofKind.putIfAbsent(newReference.split("/")[3], component) != null) {
+            throw new IllegalStateException("Cannot rename %s: %s exists".formatted(oldReference, newReference));
         }
-        redirect(description, old, now);
+        updateReferences(description, oldReference, newReference);
     }
 
-    private void redirect(JsonNode node, String old, String now) {
-        if (node instanceof ObjectNode object && old.equals(object.path(REFERENCE).asText())) {
-            object.set(REFERENCE, TextNode.valueOf(now));
+    private void updateReferences(JsonNode node, String oldReference, String newReference) {
+        if (node instanceof ObjectNode object && oldReference.equals(object.path(REFERENCE).asText())) {
+            object.set(REFERENCE, TextNode.valueOf(newReference));
         }
-        node.forEach(child -> redirect(child, old, now));
+        node.forEach(child -> updateReferences(child, oldReference, newReference));
     }
 }

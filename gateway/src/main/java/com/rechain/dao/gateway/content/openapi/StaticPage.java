@@ -51,7 +51,7 @@ final class StaticPage implements LocalPage {
             headers.set(POLICY, policy);
         }
         String ifNoneMatch = call.request().getHeader(HttpHeaders.IF_NONE_MATCH);
-        if (IfNoneMatch.names(ifNoneMatch, tag)) {
+        if (IfNoneMatch.matches(ifNoneMatch, tag)) {
             GatewayResponses.send(call, 304, new byte[0]);
         } else {
             headers.set(HttpHeaders.CONTENT_TYPE, type);

@@ -25,24 +25,24 @@ final class Names {
 
     static Future<Void> addTo(PageRequest page) {
         List<byte[]> found = new ArrayList<>();
-        List<String> unknown = new ArrayList<>();
+        List<String> uncachedIds = new ArrayList<>();
         for (String id : page.authors().stream().limit(MAX_PEOPLE).toList()) {
-            Part known = page.remembered(PartKind.PEOPLE.address(id), Service.USER);
-            if (known == null) {
-                unknown.add(id);
+            Part cached = page.findCached(PartKind.PEOPLE.uri(id), Service.USER);
+            if (cached == null) {
+                uncachedIds.add(id);
             } else {
-                found.add(known.json());
+                found.add(cached.json());
             }
         }
-        if (unknown.isEmpty()) {
+        if (uncachedIds.isEmpty()) {
             page.body().addList(PartKind.PEOPLE, found);
             return Future.succeededFuture();
         }
         return page.fetch(
                         PartKind.PEOPLE,
-                        PartKind.keyOf(unknown),
+                        PartKind.keyOf(uncachedIds),
                         false,
-                        (list, source) -> keepEach(page, list, source))
+                        (list, source) -> cacheEachUser(page, list, source))
                 .onSuccess(list -> {
                     if (list.isEmpty()) {
                         page.body().addMissing(PartKind.PEOPLE);
@@ -54,13 +54,13 @@ final class Names {
                 .mapEmpty();
     }
 
-    private static void keepEach(PageRequest page, Part list, PartMemory.Source source) {
+    private static void cacheEachUser(PageRequest page, Part list, PartMemory.Source source) {
         PartMark mark = source.mark();
         items(list)
                 .forEach((id, json) -> {
                     List<String> tags = mark.tags().stream().filter(t -> t.endsWith(id)).toList();
                     page.keep(
-                            PartKind.PEOPLE.address(id),
+                            PartKind.PEOPLE.uri(id),
                             new Part(json, List.of(), List.of()),
                             new PartMemory.Source(
                                     source.service(),

@@ -14,7 +14,7 @@ final class PageContents {
     private PageContents() {}
 
     static Future<?> start(PageRequest page) {
-        return Future.all(page.main(PartKind.VOTES, ""), page.other(PartKind.MEETINGS, ""));
+        return Future.all(page.main(PartKind.VOTES, ""), page.addOptional(PartKind.MEETINGS, ""));
     }
 
     static Future<?> space(PageRequest page, String idOrSlug) {
@@ -22,15 +22,15 @@ final class PageContents {
                 .compose(overview ->
                         Future.all(
                                 votes(page, overview.facts().getFirst()),
-                                page.other(PartKind.MEETINGS, "")));
+                                page.addOptional(PartKind.MEETINGS, "")));
     }
 
     private static Future<?> votes(PageRequest page, String spaceId) {
-        return page.other(PartKind.PROPOSALS, spaceId)
+        return page.addOptional(PartKind.PROPOSALS, spaceId)
                 .compose(list ->
                         list.filter(found -> !found.facts().isEmpty())
                                 .map(found ->
-                                        page.other(
+                                        page.addOptional(
                                                 PartKind.SUMMARIES, PartKind.keyOf(found.facts())))
                                 .orElseGet(Future::succeededFuture));
     }
@@ -38,24 +38,24 @@ final class PageContents {
     static Future<?> proposal(PageRequest page, String id) {
         String space = page.knownSpace(PartKind.PROPOSAL, id);
         if (space != null) {
-            return page.other(PartKind.OVERVIEW, space)
+            return page.addOptional(PartKind.OVERVIEW, space)
                     .compose(_ -> page.main(PartKind.PROPOSAL, id))
-                    .compose(proposal -> below(page, id, proposal));
+                    .compose(proposal -> commentsAndResult(page, id, proposal));
         }
         return page.main(PartKind.PROPOSAL, id)
                 .compose(proposal ->
-                        page.other(PartKind.OVERVIEW, proposal.facts().getFirst())
-                                .compose(_ -> below(page, id, proposal)));
+                        page.addOptional(PartKind.OVERVIEW, proposal.facts().getFirst())
+                                .compose(_ -> commentsAndResult(page, id, proposal)));
     }
 
-    private static Future<?> below(PageRequest page, String id, Part proposal) {
+    private static Future<?> commentsAndResult(PageRequest page, String id, Part proposal) {
         String state = proposal.facts().get(1);
         return Future.all(
                 state.equals("DRAFT")
                         ? Future.succeededFuture()
-                        : page.other(PartKind.COMMENTS, id),
+                        : page.addOptional(PartKind.COMMENTS, id),
                 WITHOUT_A_RESULT.contains(state)
                         ? Future.succeededFuture()
-                        : page.other(PartKind.RESULT, id));
+                        : page.addOptional(PartKind.RESULT, id));
     }
 }

@@ -25,8 +25,8 @@ final class PageRequest {
     private final Call call;
     private final Forwarder forwarder;
     private final UUID userId;
-    private final boolean usesMemory;
-    private final String written;
+    private final boolean usesCache;
+    private final String freshnessTokens;
     private final PageBody body = new PageBody();
     private final Set<String> authors = new LinkedHashSet<>();
     private @Nullable String memberOf;
@@ -37,8 +37,8 @@ final class PageRequest {
         this.forwarder = forwarder;
         userId = token.userId();
         // API tokens and mailed links bypass the cache: the services decide what they may read.
-        usesMemory = pages.hasMemory() && token.scope() == AccessScope.ALL;
-        written = String.join(",", call.request().headers().getAll(PartFetch.FRESHNESS));
+        usesCache = pages.hasMemory() && token.scope() == AccessScope.ALL;
+        freshnessTokens = String.join(",", call.request().headers().getAll(PartFetch.FRESHNESS));
     }
 
     PageBody body() {
@@ -56,46 +56,46 @@ final class PageRequest {
     }
 
     /** Adds an optional part; the result is empty if the part is missing. */
-    Future<Optional<Part>> other(PartKind kind, String key) {
+    Future<Optional<Part>> addOptional(PartKind kind, String key) {
         return add(kind, key, false);
     }
 
     /** The id of the space whose members share this part, if the part is cached; else null. */
     @Nullable String knownSpace(PartKind kind, String key) {
-        return pages.memory().spaceOf(kind.address(key));
+        return pages.memory().spaceOf(kind.uri(key));
     }
 
     /** The cached part; null if it must be fetched from the service. */
-    @Nullable Part remembered(String address, Service service) {
+    @Nullable Part findCached(String address, Service service) {
         Part part =
-                usesMemory && !written.contains(service.label())
+                usesCache && !freshnessTokens.contains(service.label())
                         ? pages.memory().find(address, new PartMemory.Reader(userId, memberOf))
                         : null;
         if (part != null) {
-            pages.countRemembered();
+            pages.countCacheHit();
         }
         return part;
     }
 
     /** Fetches a part from its service, and calls {@code keep} if the part is cacheable. */
     Future<Optional<Part>> fetch(
-            PartKind kind, String key, boolean isMain, BiConsumer<Part, PartMemory.Source> keep) {
+            PartKind kind, String key, boolean isRequired, BiConsumer<Part, PartMemory.Source> keep) {
         if (call.end().isReached()) {
             return Future.succeededFuture(Optional.empty());
         }
-        String address = kind.address(key);
+        String address = kind.uri(key);
         // Cached pages need these two parts, so they get top priority: if they were shed, every
         // later page would fetch them again.
-        boolean fillsMemory = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isMain);
+        boolean neededForCaching = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isRequired);
         Route usual = pages.routeOf(address);
-        Route route = fillsMemory ? usual.with(Priority.VOTE) : usual;
+        Route route = neededForCaching ? usual.with(Priority.VOTE) : usual;
         long askedAt = pages.memory().now();
         pages.countFetched();
-        return new PartFetch(call, kind, address, isMain)
+        return new PartFetch(call, kind, address, isRequired)
                 .start(forwarder, route)
                 .map(fetched -> {
                     PartMark mark = fetched.map(Fetched::mark).orElse(null);
-                    if (mark != null && usesMemory) {
+                    if (mark != null && usesCache) {
                         keep.accept(
                                 fetched.orElseThrow().part(),
                                 new PartMemory.Source(route.service(), askedAt, mark));
@@ -108,20 +108,20 @@ final class PageRequest {
         pages.memory().keep(address, userId, part, source);
     }
 
-    private Future<Optional<Part>> add(PartKind kind, String key, boolean isMain) {
-        String address = kind.address(key);
-        Part known = remembered(address, pages.routeOf(address).service());
+    private Future<Optional<Part>> add(PartKind kind, String key, boolean isRequired) {
+        String address = kind.uri(key);
+        Part known = findCached(address, pages.routeOf(address).service());
         Future<Optional<Part>> found =
                 known == null
-                        ? fetch(kind, key, isMain, (part, source) -> keep(kind, key, part, source))
+                        ? fetch(kind, key, isRequired, (part, source) -> keep(kind, key, part, source))
                         : Future.succeededFuture(Optional.of(known));
         return found.map(part -> {
-            part.ifPresentOrElse(one -> take(kind, one), () -> body.addMissing(kind));
+            part.ifPresentOrElse(one -> addToBody(kind, one), () -> body.addMissing(kind));
             return part;
         });
     }
 
-    private void take(PartKind kind, Part part) {
+    private void addToBody(PartKind kind, Part part) {
         body.add(kind, part.json());
         authors.addAll(part.people());
         if (kind == PartKind.OVERVIEW && isOfAMember(part)) {
@@ -135,10 +135,10 @@ final class PageRequest {
      */
     private void keep(PartKind kind, String key, Part part, PartMemory.Source source) {
         if (kind != PartKind.OVERVIEW) {
-            keep(kind.address(key), part, source);
+            keep(kind.uri(key), part, source);
         } else if (isOfAMember(part) && source.mark().readers().equals(PartMark.CALLER)) {
-            keep(kind.address(part.facts().get(0)), part, source);
-            keep(kind.address(part.facts().get(1)), part, source);
+            keep(kind.uri(part.facts().get(0)), part, source);
+            keep(kind.uri(part.facts().get(1)), part, source);
         }
     }
 

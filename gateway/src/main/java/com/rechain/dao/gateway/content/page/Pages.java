@@ -36,8 +36,8 @@ public final class Pages {
     private final RouteTable routes;
     private final boolean hasMemory;
     private final PartMemory<Part> memory;
-    private final Counter remembered;
-    private final Counter fetched;
+    private final Counter partsFromCache;
+    private final Counter partsFromService;
 
     /** Aborts a page whose caller has already been sent an error. */
     static final class Answered extends RuntimeException {
@@ -52,8 +52,8 @@ public final class Pages {
         this.routes = routes;
         hasMemory = config.enabled();
         memory = new PartMemory<>(changes, config.pagesSize().asLongValue(), Part::bytes);
-        remembered = registry.counter("dao.gateway.page.parts", "from", "memory");
-        fetched = registry.counter("dao.gateway.page.parts", "from", "service");
+        partsFromCache = registry.counter("dao.gateway.page.parts", "from", "memory");
+        partsFromService = registry.counter("dao.gateway.page.parts", "from", "service");
         Gauge.builder("dao.gateway.page.bytes", memory, PartMemory::bytes).register(registry);
         Gauge.builder("dao.gateway.page.lease", changes, known -> known.areKnown() ? 1 : 0)
                 .strongReference(true)
@@ -68,7 +68,7 @@ public final class Pages {
     public void respond(
             Call call, Route route, @Nullable VerifiedToken token, Forwarder forwarder) {
         if (token == null) {
-            GatewayResponses.problem(
+            GatewayResponses.sendProblem(
                     call,
                     GatewayProblem.UNAUTHENTICATED.with("Sign in and send the access token."));
             return;
@@ -76,7 +76,7 @@ public final class Pages {
         List<String> query =
                 List.of(Objects.requireNonNullElse(call.request().query(), "").split("&", -1));
         if (call.hasBody() || !query.stream().allMatch(PARAMETER.asMatchPredicate())) {
-            GatewayResponses.problem(
+            GatewayResponses.sendProblem(
                     call,
                     GatewayProblem.MALFORMED_REQUEST.with(
                             "A page takes no body, and only the parameter unread: true or false."));
@@ -85,7 +85,7 @@ public final class Pages {
         PageRequest page = new PageRequest(this, call, forwarder, token);
         Future<?> unread =
                 query.contains("unread=true")
-                        ? page.other(PartKind.UNREAD, "")
+                        ? page.addOptional(PartKind.UNREAD, "")
                         : Future.succeededFuture();
         Future.all(contents(call, route, page).compose(_ -> Names.addTo(page)), unread)
                 .onSuccess(_ -> send(call, page))
@@ -106,7 +106,7 @@ public final class Pages {
     }
 
     private static Future<?> notFound(Call call, String what) {
-        GatewayResponses.problem(
+        GatewayResponses.sendProblem(
                 call,
                 GatewayProblem.NOT_FOUND.with(
                         "There is no such %s, or you may not see it.".formatted(what)));
@@ -125,7 +125,7 @@ public final class Pages {
     private static void fail(Call call, Throwable cause) {
         if (!(cause instanceof Answered)) {
             LOG.error("Failed to put a page together", cause);
-            GatewayResponses.problem(
+            GatewayResponses.sendProblem(
                     call, GatewayProblem.BAD_GATEWAY.with("The page could not be put together."));
         }
     }
@@ -146,11 +146,11 @@ public final class Pages {
         return memory;
     }
 
-    void countRemembered() {
-        remembered.increment();
+    void countCacheHit() {
+        partsFromCache.increment();
     }
 
     void countFetched() {
-        fetched.increment();
+        partsFromService.increment();
     }
 }

@@ -27,12 +27,12 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
     private static final int MAX_BYTES = 4 << 20;
 
     /** The timeout for optional parts. */
-    private static final long PATIENCE_MILLIS = 1_000;
+    private static final long OPTIONAL_TIMEOUT_MILLIS = 1_000;
 
     private final Call call;
     private final PartKind kind;
     private final String address;
-    private final boolean isMain;
+    private final boolean isRequired;
     private final Promise<Optional<Fetched>> outcome = Promise.promise();
     private @Nullable PartMark mark;
 
@@ -40,13 +40,13 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
     record Fetched(Part part, @Nullable PartMark mark) {}
 
     /**
-     * @param isMain whether the part is required; if so, its error becomes the caller's response
+     * @param isRequired whether the part is required; if so, its error becomes the caller's response
      */
-    PartFetch(Call call, PartKind kind, String address, boolean isMain) {
+    PartFetch(Call call, PartKind kind, String address, boolean isRequired) {
         this.call = call;
         this.kind = kind;
         this.address = address;
-        this.isMain = isMain;
+        this.isRequired = isRequired;
     }
 
     /** Starts the fetch. The result is empty if the service refuses, fails or times out. */
@@ -59,8 +59,8 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
                     }
                 };
         call.end().always(giveUp);
-        if (!isMain) {
-            long timer = call.vertx().setTimer(PATIENCE_MILLIS, _ -> giveUp.run());
+        if (!isRequired) {
+            long timer = call.vertx().setTimer(OPTIONAL_TIMEOUT_MILLIS, _ -> giveUp.run());
             outcome.future().onComplete(_ -> call.vertx().cancelTimer(timer));
         }
         return outcome.future();
@@ -94,7 +94,7 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
             return;
         }
         outcome.tryComplete(Optional.empty());
-        if (isMain) {
+        if (isRequired) {
             response.relayTo(call);
         } else {
             response.discard();
@@ -126,8 +126,8 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
 
     @Override
     public void failed(Problem problem) {
-        if (outcome.tryComplete(Optional.empty()) && isMain) {
-            GatewayResponses.problem(call, problem);
+        if (outcome.tryComplete(Optional.empty()) && isRequired) {
+            GatewayResponses.sendProblem(call, problem);
         }
     }
 }

@@ -35,13 +35,13 @@ enum PartKind {
     private static final Set<String> WITHOUT_A_VOTE = Set.of("DRAFT", "SIGNING");
 
     private final String field;
-    private final String before;
-    private final String after;
+    private final String uriPrefix;
+    private final String uriSuffix;
 
-    PartKind(String field, String before, String after) {
+    PartKind(String field, String uriPrefix, String uriSuffix) {
         this.field = field;
-        this.before = before;
-        this.after = after;
+        this.uriPrefix = uriPrefix;
+        this.uriSuffix = uriSuffix;
     }
 
     /** The part's field name in the page's JSON. */
@@ -49,8 +49,8 @@ enum PartKind {
         return field;
     }
 
-    String address(String key) {
-        return before + key + after;
+    String uri(String key) {
+        return uriPrefix + key + uriSuffix;
     }
 
     /** The key of a part that is requested with several ids. */

@@ -39,7 +39,7 @@ public final class GatewayPages {
             return page;
         }
         LocalPage file = app.file(path);
-        return file == null && isBrowser && isOfApp(path) ? app.document() : file;
+        return file == null && isBrowser && isAppPage(path) ? app.document() : file;
     }
 
     /**
@@ -58,7 +58,7 @@ public final class GatewayPages {
     }
 
     /** Whether the path can be a page of the app. The edge proxy uses the same rule. */
-    private static boolean isOfApp(String path) {
+    private static boolean isAppPage(String path) {
         return path.lastIndexOf('.') < path.lastIndexOf('/') && !path.startsWith("/api/");
     }
 }

@@ -24,18 +24,18 @@ public final class WebApp {
     private final Map<String, LocalPage> files;
     private final LocalPage document;
     private final @Nullable SafeApp safe;
-    private final String allowed;
+    private final String extraPolicy;
 
     private WebApp(
             Map<String, byte[]> contents,
             Map<String, LocalPage> files,
             LocalPage document,
-            String allowed,
+            String extraPolicy,
             @Nullable SafeApp safe) {
         this.contents = contents;
         this.files = files;
         this.document = document;
-        this.allowed = allowed;
+        this.extraPolicy = extraPolicy;
         this.safe = safe;
     }
 
@@ -97,7 +97,7 @@ public final class WebApp {
 
     /** The same app as a Safe App. */
     public WebApp with(SafeApp safeApp) {
-        return of(safeApp.addTo(contents), allowed, safeApp);
+        return of(safeApp.addTo(contents), extraPolicy, safeApp);
     }
 
     /** The path templates of all pages, such as {@code /p/:id}. */

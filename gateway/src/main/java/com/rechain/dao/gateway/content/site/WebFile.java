@@ -28,7 +28,7 @@ final class WebFile implements LocalPage {
                     + " form-action 'self'; frame-ancestors 'none'";
 
     /** The policy for SVG files, which could run scripts when opened directly. */
-    private static final String DRAWING_POLICY =
+    private static final String SVG_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox";
 
     private static final String FOR_A_YEAR = "public, max-age=31536000, immutable";
@@ -53,20 +53,20 @@ final class WebFile implements LocalPage {
     private final @Nullable Variant brotli;
     private final @Nullable Variant gzip;
 
-    /** @param allowed extra directives for the content security policy; usually empty */
+    /** @param extraPolicy extra directives for the content security policy; usually empty */
     WebFile(
             String path,
             byte[] content,
             byte @Nullable [] brotli,
             byte @Nullable [] gzip,
-            String allowed) {
-        String ending = path.substring(path.lastIndexOf('.') + 1);
-        this.type = TYPES.getOrDefault(ending, "application/octet-stream");
-        this.isDocument = ending.equals("html");
+            String extraPolicy) {
+        String extension = path.substring(path.lastIndexOf('.') + 1);
+        this.type = TYPES.getOrDefault(extension, "application/octet-stream");
+        this.isDocument = extension.equals("html");
         this.isDownload = path.startsWith("/downloads/");
         // The name of an asset changes with its content.
         this.caching = path.startsWith("/assets/") ? FOR_A_YEAR : "no-cache";
-        this.policy = ending.equals("svg") ? DRAWING_POLICY : POLICY + allowed;
+        this.policy = extension.equals("svg") ? SVG_POLICY : POLICY + extraPolicy;
         this.plain = new Variant(null, content);
         this.brotli = brotli == null ? null : new Variant("br", brotli);
         this.gzip = gzip == null ? null : new Variant("gzip", gzip);
@@ -104,7 +104,7 @@ final class WebFile implements LocalPage {
         if (isDocument) {
             headers.set(OPENER_POLICY, "same-origin");
         }
-        if (IfNoneMatch.names(call.request().getHeader(HttpHeaders.IF_NONE_MATCH), variant.tag())) {
+        if (IfNoneMatch.matches(call.request().getHeader(HttpHeaders.IF_NONE_MATCH), variant.tag())) {
             GatewayResponses.send(call, 304, new byte[0]);
             return;
         }

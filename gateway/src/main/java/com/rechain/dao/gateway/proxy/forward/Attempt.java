@@ -43,14 +43,14 @@ final class Attempt {
                                 exchange.route().service().label(),
                                 SpanKind.CLIENT,
                                 exchange.call().trace());
-        step.note("server.address", instance.address().host());
-        step.note("server.port", instance.address().port());
+        step.setAttribute("server.address", instance.address().host());
+        step.setAttribute("server.port", instance.address().port());
     }
 
     void begin() {
         Forwarder forwarder = exchange.forwarder();
         slowAt = startedAt + forwarder.deadlines.attempt().toNanos();
-        forwarder.timeouts.started(this);
+        forwarder.timeouts.register(this);
         RequestOptions options =
                 new RequestOptions()
                         .setMethod(exchange.handler().method(exchange.call()))
@@ -76,7 +76,7 @@ final class Attempt {
         }
         DeadlineConfig deadlines = exchange.forwarder().deadlines;
         Duration longest = body.isComplete() ? deadlines.uploadResponse() : deadlines.uploadPause();
-        return now - body.movedAt() >= longest.toNanos();
+        return now - body.lastProgressAt() >= longest.toNanos();
     }
 
     /** Fails the attempt because its time is up. */
@@ -127,7 +127,7 @@ final class Attempt {
     void interrupted(AttemptResult result) {
         if (!released) {
             reset();
-            note(result);
+            recordResult(result);
             release();
         }
     }
@@ -153,10 +153,10 @@ final class Attempt {
         request.response().onComplete(this::responded);
         exchange.writeHeaders(request.headers());
         step.trace().ifPresent(own -> request.putHeader(TraceContext.HEADER, own.traceparent()));
-        Buffer kept = exchange.body();
-        if (kept != null) {
-            request.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(kept.length()));
-            request.end(kept);
+        Buffer bufferedBody = exchange.body();
+        if (bufferedBody != null) {
+            request.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(bufferedBody.length()));
+            request.end(bufferedBody);
         } else if (call.hasBody()) {
             sendBody(call, request);
         } else {
@@ -221,8 +221,8 @@ final class Attempt {
             return false;
         }
         settled = true;
-        exchange.forwarder().timeouts.settled(this);
-        note(result);
+        exchange.forwarder().timeouts.unregister(this);
+        recordResult(result);
         instance.settle(exchange.traffic());
         if (result != AttemptResult.ANSWERED) {
             step.fail(result.name().toLowerCase(Locale.ROOT));
@@ -231,17 +231,17 @@ final class Attempt {
         return true;
     }
 
-    private void note(AttemptResult result) {
+    private void recordResult(AttemptResult result) {
         Forwarder forwarder = exchange.forwarder();
         long nanos = System.nanoTime() - startedAt;
-        forwarder.metrics.attempted(exchange.route().service(), result, nanos);
+        forwarder.metrics.recordAttempt(exchange.route().service(), result, nanos);
         if (result == AttemptResult.SLOW) {
             instance.recordOverload();
         } else if (result == AttemptResult.ANSWERED) {
             recordLoad(nanos);
         }
         if (instance.record(result)) {
-            forwarder.metrics.ejected(exchange.route().service());
+            forwarder.metrics.recordEjection(exchange.route().service());
         }
     }
 

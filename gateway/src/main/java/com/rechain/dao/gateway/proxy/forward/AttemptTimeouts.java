@@ -28,14 +28,14 @@ final class AttemptTimeouts {
         timer = NONE;
     }
 
-    void started(Attempt attempt) {
+    void register(Attempt attempt) {
         inFlight.add(attempt);
         if (timer == NONE) {
             timer = vertx.setPeriodic(CHECK_EVERY_MILLIS, _ -> check(System.nanoTime()));
         }
     }
 
-    void settled(Attempt attempt) {
+    void unregister(Attempt attempt) {
         inFlight.remove(attempt);
     }
 

@@ -12,7 +12,7 @@ final class EventBoundary {
     /** The last two bytes. */
     private int last = END_OF_EVENT;
 
-    void passed(Buffer chunk) {
+    void update(Buffer chunk) {
         for (int i = Math.max(0, chunk.length() - 2); i < chunk.length(); i++) {
             last = (last << 8 | chunk.getUnsignedByte(i)) & 0xffff;
         }

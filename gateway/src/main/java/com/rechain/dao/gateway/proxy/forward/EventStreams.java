@@ -9,8 +9,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** The event streams that are open on one event loop. */
 final class EventStreams {
-    private static final long SOONEST_MILLIS = 500;
-    private static final long LATEST_MILLIS = 5_000;
+    private static final long MIN_RETRY_MILLIS = 500;
+    private static final long MAX_RETRY_MILLIS = 5_000;
 
     private final Set<ResponseRelay> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -25,7 +25,7 @@ final class EventStreams {
     /** Ends all streams, each with a random retry delay to spread out the reconnects. */
     void endAll() {
         for (ResponseRelay stream : List.copyOf(open)) {
-            long pause = ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS);
+            long pause = ThreadLocalRandom.current().nextLong(MIN_RETRY_MILLIS, MAX_RETRY_MILLIS);
             stream.endEvents(Duration.ofMillis(pause));
         }
     }

@@ -43,7 +43,7 @@ final class Exchange {
     private List<Instance> tried = List.of();
     private @Nullable Buffer body;
     private @Nullable Attempt current;
-    private boolean over;
+    private boolean finished;
 
     /**
      * @param call the request to forward
@@ -69,7 +69,7 @@ final class Exchange {
     void start() {
         forwarder.loopDelay.measure();
         if (forwarder.loopDelay.rejects(priority)) {
-            forwarder.metrics.shed(route.service(), priority, Shed.GATEWAY);
+            forwarder.metrics.recordShed(route.service(), priority, Shed.GATEWAY);
             finish(FailureProblems.gatewayOverloaded());
             return;
         }
@@ -145,14 +145,14 @@ final class Exchange {
     }
 
     void responded(Attempt attempt, HttpClientResponse response) {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             handler.responded(new ServiceResponse(attempt, response));
         }
     }
 
     void failed(Attempt attempt, AttemptResult result) {
-        if (over) {
+        if (finished) {
             return;
         }
         if (result == AttemptResult.SLOW && attempt.awaitsCaller()) {
@@ -160,7 +160,7 @@ final class Exchange {
             return;
         }
         if (isRepeatable(result) && mayRetry() && upstream.retries().trySpend()) {
-            forwarder.metrics.retried(route.service());
+            forwarder.metrics.recordRetry(route.service());
             // Jitter, so that requests that failed together are not retried together.
             long max = Math.max(1, forwarder.resilience.retry().jitter().toMillis());
             long pause = ThreadLocalRandom.current().nextLong(max) + 1;
@@ -174,12 +174,12 @@ final class Exchange {
         abort(forwarder.checks.tooLarge(route));
     }
 
-    private void attempt(AttemptResult before) {
-        if (over) {
+    private void attempt(AttemptResult previousResult) {
+        if (finished) {
             return;
         }
         InstanceChoice choice = upstream.choose(tried, traffic, priority);
-        if (choice instanceof InstanceChoice.NoneLeft && before == AttemptResult.BROKEN) {
+        if (choice instanceof InstanceChoice.NoneLeft && previousResult == AttemptResult.BROKEN) {
             // The instance probably just closed an idle connection, so try it again.
             choice = upstream.choose(List.of(), traffic, priority);
         }
@@ -190,10 +190,10 @@ final class Exchange {
                 current.begin();
             }
             case InstanceChoice.Full _ -> {
-                forwarder.metrics.shed(route.service(), priority, Shed.SERVICE);
+                forwarder.metrics.recordShed(route.service(), priority, Shed.SERVICE);
                 finish(FailureProblems.serviceOverloaded(route.service()));
             }
-            case InstanceChoice.NoneLeft _ -> finish(FailureProblems.of(before, route.service()));
+            case InstanceChoice.NoneLeft _ -> finish(FailureProblems.of(previousResult, route.service()));
         }
     }
 
@@ -218,30 +218,30 @@ final class Exchange {
     }
 
     private void bodyTimedOut() {
-        if (!over) {
+        if (!finished) {
             finish(GatewayProblem.REQUEST_TIMEOUT.with("The request body did not arrive in time."));
         }
     }
 
     /** Aborts the exchange, because no caller waits for the response. */
     void cancel() {
-        over = true;
+        finished = true;
         if (current != null) {
             current.cancel();
         }
     }
 
     private void abort(Problem problem) {
-        boolean wasOver = over;
+        boolean wasFinished = finished;
         cancel();
         call.closeAfterResponse();
-        if (!wasOver || call.response().headWritten()) {
-            GatewayResponses.problem(call, problem);
+        if (!wasFinished || call.response().headWritten()) {
+            GatewayResponses.sendProblem(call, problem);
         }
     }
 
     private void finish(Problem problem) {
-        over = true;
+        finished = true;
         if (problem.status() >= 500 && !FailureProblems.isOverload(problem)) {
             LOG.infof(
                     "%s %s failed with %d: %s Trace %s",

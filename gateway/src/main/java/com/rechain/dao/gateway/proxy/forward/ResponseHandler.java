@@ -45,7 +45,7 @@ public interface ResponseHandler {
 
         @Override
         public void failed(Problem problem) {
-            GatewayResponses.problem(call, problem);
+            GatewayResponses.sendProblem(call, problem);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class ResponseRelay {
     private final HttpClientResponse from;
     private @Nullable EventBoundary events;
     private long stallTimer = NO_TIMER;
-    private boolean over;
+    private boolean finished;
 
     private ResponseRelay(Call call, Attempt attempt, HttpClientResponse from) {
         this.call = call;
@@ -102,15 +102,15 @@ public final class ResponseRelay {
     }
 
     private void pass(Buffer chunk) {
-        if (over) {
+        if (finished) {
             return;
         }
         if (events != null) {
-            events.passed(chunk);
+            events.update(chunk);
         }
         HttpServerResponse to = call.response();
         to.write(chunk);
-        if (!over && stallTimer == NO_TIMER && to.writeQueueFull()) {
+        if (!finished && stallTimer == NO_TIMER && to.writeQueueFull()) {
             from.pause();
             stallTimer = call.vertx().setTimer(attempt.silenceMillis(), _ -> call.end().abort());
             to.drainHandler(_ -> resume());
@@ -123,8 +123,8 @@ public final class ResponseRelay {
     }
 
     private void complete() {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             attempt.complete();
             call.response().end();
             GatewayResponses.closeIfLast(call);
@@ -132,8 +132,8 @@ public final class ResponseRelay {
     }
 
     private void breakOff() {
-        if (!over) {
-            over = true;
+        if (!finished) {
+            finished = true;
             attempt.interrupted(
                     call.callerDisconnected() ? AttemptResult.ABANDONED : AttemptResult.BROKEN);
             call.end().abort();
@@ -142,12 +142,12 @@ public final class ResponseRelay {
 
     /** Aborts the attempt, without counting the resulting error against the instance. */
     private void cancel() {
-        over = true;
+        finished = true;
         attempt.cancel();
     }
 
     private void stop() {
-        over = true;
+        finished = true;
         cancelStallTimer();
         if (events != null) {
             attempt.eventStreams().remove(this);

@@ -18,23 +18,23 @@ package com.rechain.dao.gateway.proxy.load;
 public final class AdaptiveLimit {
     private static final int MIN_SAMPLES = 10;
     private static final double DECREASE = 0.9;
-    private static final double MAX_LATE = 0.1;
-    private static final double IN_USE = 0.5;
+    private static final double MAX_LATE_SHARE = 0.1;
+    private static final double IN_USE_SHARE = 0.5;
 
     /** A response is very late if it takes more than this multiple of the target time. */
-    private static final int VERY = 3;
+    private static final int VERY_LATE_FACTOR = 3;
 
     /** This many windows in a row of mostly very late responses mean a standing queue. */
-    private static final int STANDING = 3;
+    private static final int STANDING_QUEUE_WINDOWS = 3;
 
-    private static final double MOSTLY = 0.5;
+    private static final double MAX_VERY_LATE_SHARE = 0.5;
     private static final double DECREASE_STANDING = 0.6;
 
     /** A standing queue needs more requests in flight than this multiple of the minimum. */
-    private static final int SHORTEST_QUEUE = 4;
+    private static final int MIN_QUEUE_FACTOR = 4;
 
-    private static final int STEPS = 64;
-    private static final int STEPS_UNUSED = 8;
+    private static final int INCREASE_DIVISOR = 64;
+    private static final int INCREASE_DIVISOR_UNUSED = 8;
 
     private final int min;
     private final int max;
@@ -67,12 +67,12 @@ public final class AdaptiveLimit {
     }
 
     /** Records a short request that took {@code nanos}, with {@code inFlight} requests in total. */
-    public void responded(long nanos, int inFlight, long now) {
-        sample(nanos > inTimeNanos, nanos > VERY * inTimeNanos, inFlight, now);
+    public void recordResponse(long nanos, int inFlight, long now) {
+        sample(nanos > inTimeNanos, nanos > VERY_LATE_FACTOR * inTimeNanos, inFlight, now);
     }
 
     /** Records that the instance reported an overload, or did not respond in time. */
-    public void overloaded(int inFlight, long now) {
+    public void recordOverload(int inFlight, long now) {
         sample(true, true, inFlight, now);
     }
 
@@ -99,19 +99,19 @@ public final class AdaptiveLimit {
      * before the initial limit is in use.
      */
     private void adjust() {
-        boolean inUse = peak >= limit * IN_USE;
-        lateWindows = veryLate > samples * MOSTLY ? lateWindows + 1 : 0;
-        if (lateWindows >= STANDING && peak > SHORTEST_QUEUE * min) {
+        boolean inUse = peak >= limit * IN_USE_SHARE;
+        lateWindows = veryLate > samples * MAX_VERY_LATE_SHARE ? lateWindows + 1 : 0;
+        if (lateWindows >= STANDING_QUEUE_WINDOWS && peak > MIN_QUEUE_FACTOR * min) {
             int down = (int) (Math.min(limit, peak) * DECREASE_STANDING);
-            limit = Math.min(limit, Math.max(SHORTEST_QUEUE * min, down));
+            limit = Math.min(limit, Math.max(MIN_QUEUE_FACTOR * min, down));
             lateWindows = 0;
-        } else if (late > samples * MAX_LATE) {
+        } else if (late > samples * MAX_LATE_SHARE) {
             int down = (int) Math.floor(Math.min(limit, peak) * DECREASE);
             limit = inUse ? Math.max(min, down) : limit;
         } else {
             // An unused limit rises faster, so that the next load peak does not start with the low
             // limit from the last one.
-            int steps = inUse ? STEPS : STEPS_UNUSED;
+            int steps = inUse ? INCREASE_DIVISOR : INCREASE_DIVISOR_UNUSED;
             limit = Math.min(max, limit + Math.max(1, limit / steps));
         }
     }

@@ -22,7 +22,7 @@ public final class EventLoopDelay {
     private long timer;
     private int probes;
 
-    private int rejected;
+    private int rejectedPriorities;
     private boolean measuring;
     private boolean requested;
 
@@ -52,13 +52,13 @@ public final class EventLoopDelay {
 
     /** Whether requests of {@code priority} are rejected at the moment. */
     public boolean rejects(Priority priority) {
-        return priority.compareTo(Priority.VOTE) < 0 && priority.ordinal() < rejected;
+        return priority.compareTo(Priority.VOTE) < 0 && priority.ordinal() < rejectedPriorities;
     }
 
     private void probe() {
-        long pause = delayed(Math.max(0, System.nanoTime() - due));
+        long pause = recordDelay(Math.max(0, System.nanoTime() - due));
         if (probes == 0) {
-            measuring = requested || rejected > 0;
+            measuring = requested || rejectedPriorities > 0;
             requested = false;
         }
         if (measuring) {
@@ -70,13 +70,13 @@ public final class EventLoopDelay {
      * Records that a timer ran {@code nanos} late. Returns the milliseconds until the next probe;
      * after a punctual probe, the rest of the interval is skipped.
      */
-    long delayed(long nanos) {
+    long recordDelay(long nanos) {
         boolean isLate = nanos > targetNanos;
         int remaining = PROBES - ++probes;
         if (isLate && remaining > 0) {
             return PROBE_MILLIS;
         }
-        rejected = Math.clamp(isLate ? rejected + 1 : rejected - 1, 0, Priority.VOTE.ordinal());
+        rejectedPriorities = Math.clamp(isLate ? rejectedPriorities + 1 : rejectedPriorities - 1, 0, Priority.VOTE.ordinal());
         probes = 0;
         return (remaining + 1) * PROBE_MILLIS;
     }

@@ -32,7 +32,7 @@ public final class SlowStart {
     }
 
     /** Records how long a short request took. */
-    public void responded(long nanos) {
+    public void recordResponse(long nanos) {
         (began == NEVER ? usual : own).add(nanos);
     }
 

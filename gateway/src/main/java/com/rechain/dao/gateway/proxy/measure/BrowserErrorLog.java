@@ -13,7 +13,7 @@ import org.jboss.logging.Logger;
  */
 final class BrowserErrorLog {
     private static final Logger LOG = Logger.getLogger(BrowserErrorLog.class);
-    private static final int MAX_PLACES = 50;
+    private static final int MAX_POSITIONS = 50;
     private static final long HOUR = TimeUnit.HOURS.toNanos(1);
 
     private final Ticker ticker;
@@ -41,12 +41,12 @@ final class BrowserErrorLog {
     }
 
     /** Marks {@code error} as seen; true if it is new this hour and within the limit. */
-    synchronized boolean isNew(ScriptError error) {
+    synchronized boolean markIfNew(ScriptError error) {
         long now = ticker.read();
         if (now - begin >= HOUR) {
             written.clear();
             begin = now;
         }
-        return written.size() < MAX_PLACES && written.add(error);
+        return written.size() < MAX_POSITIONS && written.add(error);
     }
 }

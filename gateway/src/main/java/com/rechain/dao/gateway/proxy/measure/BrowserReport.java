@@ -16,7 +16,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
     private static final int LONGEST_NAME = 200;
     private static final int MAX_MILLIS = 60_000;
     private static final int MAX_SHIFT = 100;
-    private static final int LAST_PLACE = 10_000_000;
+    private static final int MAX_POSITION = 10_000_000;
     private static final Pattern FILE = Pattern.compile("[\\w.-]{1,100}");
 
     BrowserReport {
@@ -80,17 +80,17 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
             check(
                     file != null && FILE.matcher(file).matches(),
                     "`errors.file`: expected the name of a file, such as main-K3TZQ6AB.js.");
-            checkRange("errors.line", line, LAST_PLACE);
-            checkRange("errors.column", column, LAST_PLACE);
+            checkRange("errors.line", line, MAX_POSITION);
+            checkRange("errors.column", column, MAX_POSITION);
         }
     }
 
     // Checks a list's size. Jackson passes null for missing values, despite the types.
-    private static <T> List<T> limited(String name, @Nullable List<T> all, int most) {
+    private static <T> List<T> limited(String name, @Nullable List<T> all, int max) {
         if (all == null) {
             return List.of();
         }
-        check(all.size() <= most, "`%s`: expected at most %d.".formatted(name, most));
+        check(all.size() <= max, "`%s`: expected at most %d.".formatted(name, max));
         check(all.stream().noneMatch(one -> one == null), "`%s`: has a null.".formatted(name));
         return List.copyOf(all);
     }
@@ -101,11 +101,11 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
                 "`%s`: expected a text of at most %d characters.".formatted(field, LONGEST_NAME));
     }
 
-    private static void checkRange(String field, @Nullable Number value, int most) {
+    private static void checkRange(String field, @Nullable Number value, int max) {
         // Written this way so that NaN is out of range.
         boolean isInRange =
-                value == null || value.doubleValue() >= 0 && value.doubleValue() <= most;
-        check(isInRange, "`%s`: expected 0 to %d.".formatted(field, most));
+                value == null || value.doubleValue() >= 0 && value.doubleValue() <= max;
+        check(isInRange, "`%s`: expected 0 to %d.".formatted(field, max));
     }
 
     private static void check(boolean isRight, String message) {

@@ -64,12 +64,12 @@ public final class BrowserReportPage implements LocalPage {
     public void respond(Call call) {
         if (!isJson(call.request().getHeader(HttpHeaders.CONTENT_TYPE))) {
             // Requiring JSON keeps other sites from posting through their visitors' browsers.
-            GatewayResponses.problem(
+            GatewayResponses.sendProblem(
                     call,
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE.with(
                             "`Content-Type`: expected application/json."));
-        } else if (!limit.allows(headers.caller(call))) {
-            GatewayResponses.problem(
+        } else if (!limit.tryAcquire(headers.caller(call))) {
+            GatewayResponses.sendProblem(
                     call,
                     GatewayProblem.TOO_MANY_REQUESTS
                             .with(
@@ -87,7 +87,7 @@ public final class BrowserReportPage implements LocalPage {
             call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             GatewayResponses.send(call, 204, new byte[0]);
         } else {
-            GatewayResponses.problem(call, GatewayProblem.MALFORMED_REQUEST.with(refusal));
+            GatewayResponses.sendProblem(call, GatewayProblem.MALFORMED_REQUEST.with(refusal));
         }
     }
 
@@ -113,7 +113,7 @@ public final class BrowserReportPage implements LocalPage {
     }
 
     private void log(Call call, ScriptError error) {
-        if (errors.isNew(error)) {
+        if (errors.markIfNew(error)) {
             call.vertx()
                     .executeBlocking(() -> {
                         errors.write(error);

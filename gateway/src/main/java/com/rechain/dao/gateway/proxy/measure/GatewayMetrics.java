@@ -64,7 +64,7 @@ public final class GatewayMetrics {
      *
      * @param uri the template of the route, or the path of a page; null if neither exists
      */
-    public void responded(@Nullable String uri, HttpMethod method, int status, long nanos) {
+    public void recordResponse(@Nullable String uri, HttpMethod method, int status, long nanos) {
         String template = uri == null ? "NONE" : uri;
         responses
                 .computeIfAbsent(
@@ -87,7 +87,7 @@ public final class GatewayMetrics {
     }
 
     /** Records an attempt at {@code service} that ended after {@code nanos}. */
-    public void attempted(Service service, AttemptResult result, long nanos) {
+    public void recordAttempt(Service service, AttemptResult result, long nanos) {
         Map<AttemptResult, Timer> timers = attempts.get(service);
         Timer timer = timers == null ? null : timers.get(result);
         if (timer != null) {
@@ -96,19 +96,19 @@ public final class GatewayMetrics {
     }
 
     /** Counts a retry of a request to {@code service}. */
-    public void retried(Service service) {
+    public void recordRetry(Service service) {
         increment(retries.get(service));
     }
 
     /**
      * Counts a request to {@code service} that was rejected because {@code where} is overloaded.
      */
-    public void shed(Service service, Priority priority, Shed where) {
+    public void recordShed(Service service, Priority priority, Shed where) {
         increment(sheds.get(new Shedding(service, priority, where)));
     }
 
     /** Counts the ejection of an instance of {@code service}. */
-    public void ejected(Service service) {
+    public void recordEjection(Service service) {
         increment(ejections.get(service));
     }
 

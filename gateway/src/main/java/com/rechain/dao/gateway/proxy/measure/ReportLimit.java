@@ -28,7 +28,7 @@ final class ReportLimit {
     }
 
     /** Counts a report of {@code address}; returns false if it has sent too many. */
-    boolean allows(String address) {
+    boolean tryAcquire(String address) {
         return sent.asMap()
                         .computeIfAbsent(Networks.of(address), _ -> new AtomicInteger())
                         .incrementAndGet()

@@ -16,7 +16,7 @@ record SourceMap(JsonNode map) {
     private static final String DIGITS =
             "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     private static final int BITS = 5;
-    private static final int MORE = 1 << BITS;
+    private static final int CONTINUATION_BIT = 1 << BITS;
 
     /** The numbers of a segment: column, source, line in the source, column in the source. */
     private static final int FIELDS = 4;
@@ -37,41 +37,41 @@ record SourceMap(JsonNode map) {
         if (line < 1 || line > lines.length) {
             return Optional.empty();
         }
-        int[] place = new int[FIELDS];
+        int[] position = new int[FIELDS];
         Optional<String> source = Optional.empty();
         for (int i = 0; i < line; i++) {
             // Only the generated column resets on each line; the other fields carry over.
-            place[0] = 0;
+            position[0] = 0;
             source = Optional.empty();
             for (String segment : lines[i].split(",", -1)) {
-                boolean hasSource = move(place, segment) >= FIELDS;
-                if (i == line - 1 && place[0] >= column) {
+                boolean hasSource = applySegment(position, segment) >= FIELDS;
+                if (i == line - 1 && position[0] >= column) {
                     return source;
                 }
-                source = hasSource ? Optional.of(name(place)) : Optional.empty();
+                source = hasSource ? Optional.of(name(position)) : Optional.empty();
             }
         }
         return source;
     }
 
-    private String name(int[] place) {
-        String source = map.path("sources").path(place[1]).asText();
-        return source.replaceFirst("^(\\.\\./)+", "") + ":" + (place[2] + 1);
+    private String name(int[] position) {
+        String source = map.path("sources").path(position[1]).asText();
+        return source.replaceFirst("^(\\.\\./)+", "") + ":" + (position[2] + 1);
     }
 
-    /** Adds the VLQ deltas in {@code segment} to {@code place}; returns their number. */
-    private static int move(int[] place, String segment) {
+    /** Adds the VLQ deltas in {@code segment} to {@code position}; returns their number. */
+    private static int applySegment(int[] position, String segment) {
         int field = 0;
         int number = 0;
         int shift = 0;
         for (int i = 0; i < segment.length(); i++) {
             int digit = DIGITS.indexOf(segment.charAt(i));
-            number |= (digit & (MORE - 1)) << shift;
+            number |= (digit & (CONTINUATION_BIT - 1)) << shift;
             shift += BITS;
-            if ((digit & MORE) == 0) {
+            if ((digit & CONTINUATION_BIT) == 0) {
                 if (field < FIELDS) {
                     // The lowest bit is the sign.
-                    place[field] += (number & 1) == 0 ? number >> 1 : -(number >> 1);
+                    position[field] += (number & 1) == 0 ? number >> 1 : -(number >> 1);
                 }
                 field++;
                 number = 0;

@@ -12,7 +12,7 @@ final class Ejection {
     private final long shortest;
     private final long longest;
     private int failuresInARow;
-    private int series;
+    private int ejectionsInARow;
     private long until;
     private boolean ejected;
 
@@ -49,13 +49,13 @@ final class Ejection {
     /** Forgets all failures, because the instance has restarted or responds again. */
     synchronized void reset() {
         failuresInARow = 0;
-        series = 0;
+        ejectionsInARow = 0;
         ejected = false;
     }
 
     private void eject(long now) {
-        long pause = Math.min(longest, shortest << Math.min(series, 20));
-        series++;
+        long pause = Math.min(longest, shortest << Math.min(ejectionsInARow, 20));
+        ejectionsInARow++;
         failuresInARow = 0;
         ejected = true;
         until = now + pause;

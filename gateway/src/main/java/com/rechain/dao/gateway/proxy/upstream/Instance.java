@@ -82,11 +82,11 @@ public final class Instance implements BalanceTarget {
      * Sets the result of the last readiness check. An instance that has joined or recovered gets a
      * slow start, and its ejection is reset.
      */
-    public void setReadiness(Readiness now) {
+    public void setReadiness(Readiness newReadiness) {
         Readiness before = readiness;
-        readiness = now;
+        readiness = newReadiness;
         boolean isNew = before != Readiness.UNKNOWN || joins;
-        if (now == Readiness.READY && before != now && isNew) {
+        if (newReadiness == Readiness.READY && before != newReadiness && isNew) {
             ejection.reset();
             slowStart.begin(clock.getAsLong());
         }
@@ -148,14 +148,14 @@ public final class Instance implements BalanceTarget {
      */
     public void recordDuration(Priority priority, long nanos) {
         if (priority == Priority.VOTE || priority == Priority.LIST) {
-            limit.responded(nanos, requests.get(), clock.getAsLong());
-            slowStart.responded(nanos);
+            limit.recordResponse(nanos, requests.get(), clock.getAsLong());
+            slowStart.recordResponse(nanos);
         }
     }
 
     /** Records that the instance reported an overload or did not respond in time. */
     public void recordOverload() {
-        limit.overloaded(requests.get(), clock.getAsLong());
+        limit.recordOverload(requests.get(), clock.getAsLong());
     }
 
     /** Records the result of an attempt; returns whether it ejects the instance. */

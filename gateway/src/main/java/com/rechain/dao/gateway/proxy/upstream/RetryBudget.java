@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RetryBudget {
     private static final long ONE = 1_000;
 
-    private final long earned;
+    private final long earnedPerRequest;
     private final long max;
     private final AtomicLong balance;
 
@@ -18,7 +18,7 @@ public final class RetryBudget {
      * @param reserve the initial and maximum number of retries in the budget
      */
     public RetryBudget(double ratio, int reserve) {
-        this.earned = Math.round(ratio * ONE);
+        this.earnedPerRequest = Math.round(ratio * ONE);
         this.max = reserve * ONE;
         this.balance = new AtomicLong(max);
     }
@@ -27,7 +27,7 @@ public final class RetryBudget {
     public void earn() {
         // Reads first: the budget is usually full, and a read causes no contention.
         if (balance.get() < max) {
-            balance.updateAndGet(now -> Math.min(max, now + earned));
+            balance.updateAndGet(current -> Math.min(max, current + earnedPerRequest));
         }
     }
 
@@ -37,6 +37,6 @@ public final class RetryBudget {
 
     /** Spends one retry; returns false if none is left. */
     public boolean trySpend() {
-        return balance.getAndUpdate(now -> now >= ONE ? now - ONE : now) >= ONE;
+        return balance.getAndUpdate(current -> current >= ONE ? current - ONE : current) >= ONE;
     }
 }

@@ -41,7 +41,7 @@ public final class Upstream {
     }
 
     /** Picks round-robin for the gateway's own requests: among ready instances, else all. */
-    public Optional<Instance> inTurn(int turn) {
+    public Optional<Instance> roundRobin(int turn) {
         List<Instance> ready = preferred(instances, i -> i.readiness() == Readiness.READY);
         return ready.isEmpty()
                 ? Optional.empty()
@@ -58,25 +58,25 @@ public final class Upstream {
     }
 
     /** Replaces the instances. Requests in flight to removed ones are not interrupted. */
-    void setInstances(List<Instance> now) {
-        instances = List.copyOf(now);
+    void setInstances(List<Instance> newInstances) {
+        instances = List.copyOf(newInstances);
     }
 
     /** Chooses an instance for the next attempt, but none of {@code tried}. */
     public InstanceChoice choose(Collection<Instance> tried, Traffic traffic, Priority priority) {
         List<Instance> open = only(instances, i -> i.isAllowed() && !tried.contains(i));
-        List<Instance> left = preferred(open, i -> !i.isEjected());
-        left = preferred(left, i -> i.readiness() == Readiness.READY);
-        boolean anyLeft = !left.isEmpty();
-        left = only(left, i -> i.hasCapacity(traffic, priority));
-        while (!left.isEmpty()) {
+        List<Instance> candidates = preferred(open, i -> !i.isEjected());
+        candidates = preferred(candidates, i -> i.readiness() == Readiness.READY);
+        boolean anyLeft = !candidates.isEmpty();
+        candidates = only(candidates, i -> i.hasCapacity(traffic, priority));
+        while (!candidates.isEmpty()) {
             Instance chosen =
-                    traffic.isPacedByCaller() ? fewest(left, traffic) : balancer.choose(left);
+                    traffic.isPacedByCaller() ? fewest(candidates, traffic) : balancer.choose(candidates);
             if (chosen.tryAcquire(traffic, priority)) {
                 return new InstanceChoice.Chosen(chosen);
             }
             Instance full = chosen;
-            left = only(left, i -> i != full);
+            candidates = only(candidates, i -> i != full);
         }
         return anyLeft ? new InstanceChoice.Full() : new InstanceChoice.NoneLeft();
     }

@@ -105,17 +105,17 @@ public class Upstreams {
     }
 
     private void update(Upstream upstream, List<InstanceAddress> addresses) {
-        Map<InstanceAddress, Instance> now = new LinkedHashMap<>();
+        Map<InstanceAddress, Instance> updated = new LinkedHashMap<>();
         for (Instance known : upstream.instances()) {
             if (addresses.contains(known.address())) {
-                now.put(known.address(), known);
+                updated.put(known.address(), known);
             }
         }
         boolean joins = !upstream.instances().isEmpty();
         for (InstanceAddress address : addresses) {
-            now.computeIfAbsent(
+            updated.computeIfAbsent(
                     address, a -> new Instance(a, resilience, clock, upstream.usualTime(), joins));
         }
-        upstream.setInstances(List.copyOf(now.values()));
+        upstream.setInstances(List.copyOf(updated.values()));
     }
 }

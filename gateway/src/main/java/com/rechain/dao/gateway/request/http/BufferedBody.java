@@ -8,20 +8,20 @@ import java.util.function.Consumer;
 
 /** Reads the body of a request that the gateway answers itself. Keeps it in memory. */
 public final class BufferedBody {
-    private static final long LONGEST_MILLIS = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
 
     private final Call call;
     private final int limit;
-    private final Consumer<Buffer> then;
+    private final Consumer<Buffer> onBody;
     private final Buffer body = Buffer.buffer();
     private final long timeout;
-    private boolean over;
+    private boolean finished;
 
-    private BufferedBody(Call call, int limit, Consumer<Buffer> then) {
+    private BufferedBody(Call call, int limit, Consumer<Buffer> onBody) {
         this.call = call;
         this.limit = limit;
-        this.then = then;
-        this.timeout = call.vertx().setTimer(LONGEST_MILLIS, _ -> refuse(tooSlow()));
+        this.onBody = onBody;
+        this.timeout = call.vertx().setTimer(TIMEOUT_MILLIS, _ -> refuse(tooSlow()));
     }
 
     /**
@@ -46,7 +46,7 @@ public final class BufferedBody {
     }
 
     private void add(Buffer chunk) {
-        if (over) {
+        if (finished) {
             return;
         }
         if (body.length() + chunk.length() > limit) {
@@ -60,27 +60,27 @@ public final class BufferedBody {
 
     private void end() {
         if (finish()) {
-            call.bodyWasRead();
-            then.accept(body);
+            call.markBodyRead();
+            onBody.accept(body);
         }
     }
 
     private void refuse(Problem problem) {
         if (finish()) {
-            GatewayResponses.problem(call, problem);
+            GatewayResponses.sendProblem(call, problem);
         }
     }
 
     /** Marks the read as finished; returns false if it already was. */
     private boolean finish() {
-        boolean wasOver = over;
-        over = true;
+        boolean wasFinished = finished;
+        finished = true;
         call.vertx().cancelTimer(timeout);
-        return !wasOver;
+        return !wasFinished;
     }
 
     private static Problem tooSlow() {
         return GatewayProblem.REQUEST_TIMEOUT.with(
-                "The body did not arrive within %d seconds.".formatted(LONGEST_MILLIS / 1000));
+                "The body did not arrive within %d seconds.".formatted(TIMEOUT_MILLIS / 1000));
     }
 }

@@ -107,7 +107,7 @@ public final class Call {
     }
 
     /** Restarts the clock, so that time spent queued does not count against the service. */
-    public void startAgain() {
+    public void restartClock() {
         startedAt = System.nanoTime();
     }
 
@@ -122,7 +122,7 @@ public final class Call {
     }
 
     /** Notes that the whole body was read, so that another request can follow on the connection. */
-    void bodyWasRead() {
+    void markBodyRead() {
         hasBody = false;
     }
 

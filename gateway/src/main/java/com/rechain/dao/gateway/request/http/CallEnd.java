@@ -26,7 +26,7 @@ public final class CallEnd {
         this.request = request;
         // The connection of a pipelined request may have closed while it waited.
         this.reached = !Call.channel(request).isOpen();
-        request.response().bodyEndHandler(_ -> reach());
+        request.response().bodyEndHandler(_ -> markEnded());
         request.response().closeHandler(_ -> cutOff());
     }
 
@@ -71,10 +71,10 @@ public final class CallEnd {
             cancellation = null;
             cancel.run();
         }
-        reach();
+        markEnded();
     }
 
-    private void reach() {
+    private void markEnded() {
         if (!reached) {
             reached = true;
             actions.forEach(Runnable::run);

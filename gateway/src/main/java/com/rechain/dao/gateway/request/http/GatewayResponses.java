@@ -22,7 +22,7 @@ public final class GatewayResponses {
     private GatewayResponses() {}
 
     /** Sends {@code problem}. If another response has begun, it is aborted instead. */
-    public static void problem(Call call, Problem problem) {
+    public static void sendProblem(Call call, Problem problem) {
         HttpServerResponse response = call.response();
         if (call.end().isReached()) {
             return;
@@ -41,21 +41,21 @@ public final class GatewayResponses {
     }
 
     /** Sends {@code problem} after draining a small body, to keep the connection usable. */
-    public static void problemAfterBody(Call call, Problem problem) {
+    public static void sendProblemAfterBody(Call call, Problem problem) {
         HttpServerRequest request = call.request();
         if (!call.hasBody()
                 || !call.canBeBuffered()
                 || request.headers().contains(HttpHeaders.EXPECT)) {
-            problem(call, problem);
+            sendProblem(call, problem);
             return;
         }
-        long timer = call.vertx().setTimer(LINGER_MILLIS, _ -> problem(call, problem));
+        long timer = call.vertx().setTimer(LINGER_MILLIS, _ -> sendProblem(call, problem));
         request.exceptionHandler(_ -> {});
         request.handler(_ -> {});
         request.endHandler(_ -> {
             call.vertx().cancelTimer(timer);
-            call.bodyWasRead();
-            problem(call, problem);
+            call.markBodyRead();
+            sendProblem(call, problem);
         });
         request.resume();
     }

@@ -48,7 +48,7 @@ public class CacheOperations {
     }
 
     private void show(RoutingContext context) {
-        CacheStatistics figures = gateway.cache().figures();
+        CacheStatistics figures = gateway.cache().statistics();
         CacheStatistics.Reads reads = figures.reads();
         JsonObject cache =
                 new JsonObject()
@@ -94,10 +94,10 @@ public class CacheOperations {
                     NAME, tags.isEmpty() ? "everything" : tags.size() + " tag(s)");
             if (tags.isEmpty()) {
                 cache.purgeAll();
-                gateway.changes().allChanged();
+                gateway.changes().invalidateAll();
             } else {
                 cache.purge(tags);
-                tags.forEach(gateway.changes()::changed);
+                tags.forEach(gateway.changes()::invalidate);
             }
             String purged = tags.isEmpty() ? "all" : String.join(",", tags);
             respond(context, new JsonObject().put("cache", NAME).put("what", purged));

@@ -20,12 +20,12 @@ final class ConnectionLimit {
         return true;
     }
 
-    void closed() {
+    void release() {
         open.decrementAndGet();
     }
 
     /** The number of open connections. */
-    int open() {
+    int openCount() {
         return open.get();
     }
 }

@@ -21,11 +21,11 @@ public final class Draining {
         return inFlight.get();
     }
 
-    void started() {
+    void recordRequestStart() {
         inFlight.incrementAndGet();
     }
 
-    void finished() {
+    void recordRequestEnd() {
         inFlight.decrementAndGet();
     }
 }

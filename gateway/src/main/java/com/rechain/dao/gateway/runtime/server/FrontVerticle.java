@@ -41,7 +41,7 @@ final class FrontVerticle extends AbstractVerticle {
                 // Callers disconnect all the time; that is not worth a stack trace.
                 .exceptionHandler(_ -> {})
                 .listen()
-                .onSuccess(here -> gateway.listensOn(here.actualPort()))
+                .onSuccess(here -> gateway.setPort(here.actualPort()))
                 .<Void>mapEmpty()
                 .onComplete(started);
     }
@@ -64,7 +64,7 @@ final class FrontVerticle extends AbstractVerticle {
             connection.close();
             return;
         }
-        connection.closeHandler(_ -> gateway.connections().closed());
+        connection.closeHandler(_ -> gateway.connections().release());
         HttpServerConnection wire = (HttpServerConnection) connection;
         // Skips the handler that Vert.x puts first: it looks for WebSockets and sends responses
         // that have not passed our checks.

@@ -114,7 +114,7 @@ public final class Gateway {
         ended.observeMembers(changes.members()::listed);
         this.redis = redis;
         this.connections = new ConnectionLimit(config.http().maxConnections());
-        metrics.watchCallers(connections::open, draining::inFlight, tokens::activeUsers);
+        metrics.watchCallers(connections::openCount, draining::inFlight, tokens::activeUsers);
         Map<String, LocalPage> forPrograms = new HashMap<>(pages);
         forPrograms.put("/health", new HealthPage(upstreams));
         forPrograms.put(
@@ -232,7 +232,7 @@ public final class Gateway {
         return tls;
     }
 
-    void listensOn(int actualPort) {
+    void setPort(int actualPort) {
         port = actualPort;
     }
 

@@ -30,7 +30,7 @@ final class InvalidRequestHandler implements Handler<HttpServerRequest> {
         }
         Call call = new Call(vertx, request, Tracing.off());
         call.closeAfterResponse();
-        GatewayResponses.problem(call, problem(request.decoderResult().cause()));
+        GatewayResponses.sendProblem(call, problem(request.decoderResult().cause()));
     }
 
     private static Problem problem(@Nullable Throwable cause) {

@@ -79,7 +79,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
             return;
         }
         if (refusal != null) {
-            GatewayResponses.problem(call, refusal);
+            GatewayResponses.sendProblem(call, refusal);
         } else if (route == null) {
             handlePage(call);
         } else {
@@ -90,7 +90,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
     private void handleRoute(Call call, Route route) {
         Problem refusal = checks.refusal(call, route);
         if (refusal != null) {
-            GatewayResponses.problem(call, refusal);
+            GatewayResponses.sendProblem(call, refusal);
             return;
         }
         switch (tokens.verdict(call.request())) {
@@ -100,7 +100,7 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
                 tokens.ignoreToken(call.request());
                 respond(call, route, null);
             }
-            case AuthVerdict.Refused(Problem problem) -> GatewayResponses.problem(call, problem);
+            case AuthVerdict.Refused(Problem problem) -> GatewayResponses.sendProblem(call, problem);
         }
     }
 
@@ -118,24 +118,24 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         HttpServerRequest request = call.request();
         LocalPage page = pages.find(request);
         if (page == null) {
-            GatewayResponses.problem(
+            GatewayResponses.sendProblem(
                     call, GatewayProblem.NOT_FOUND.with("No route or page exists at this path."));
         } else if (page.methods().contains(request.method())) {
             page.respond(call);
         } else {
-            GatewayResponses.problem(call, RequestChecks.notAllowed(call, page.methods()));
+            GatewayResponses.sendProblem(call, RequestChecks.notAllowed(call, page.methods()));
         }
     }
 
     private void track(Call call, @Nullable Route route) {
         boolean stream = route != null && route.traffic() == Traffic.STREAM;
         if (!stream) {
-            draining.started();
+            draining.recordRequestStart();
         }
         call.end()
                 .always(() -> {
                     if (!stream) {
-                        draining.finished();
+                        draining.recordRequestEnd();
                     }
                     measure(call, route);
                 });
@@ -147,11 +147,11 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         long nanos = System.nanoTime() - call.startedAt();
         HttpMethod method = call.request().method();
         String template = route == null ? null : route.template();
-        metrics.responded(
+        metrics.recordResponse(
                 template == null ? pages.template(call.request()) : template,
                 method,
                 status,
                 nanos);
-        call.step().answered(PublicRoutes.nameOf(method), template, status);
+        call.step().endRequest(PublicRoutes.nameOf(method), template, status);
     }
 }

@@ -20,17 +20,17 @@ class ActiveUsersTest {
 
     @Test
     void countsEachUserOnce() {
-        users.seen(ADA, START.plusSeconds(60));
-        users.seen(ADA, START.plusSeconds(90));
-        users.seen(GRACE, START.plusSeconds(60));
+        users.recordSeen(ADA, START.plusSeconds(60));
+        users.recordSeen(ADA, START.plusSeconds(90));
+        users.recordSeen(GRACE, START.plusSeconds(60));
 
         assertThat(users.count()).isEqualTo(2);
     }
 
     @Test
     void forgetsUsersWithExpiredTokens() {
-        users.seen(ADA, START.plusSeconds(60));
-        users.seen(GRACE, START.plusSeconds(120));
+        users.recordSeen(ADA, START.plusSeconds(60));
+        users.recordSeen(GRACE, START.plusSeconds(120));
 
         now = START.plusSeconds(90);
 
@@ -42,7 +42,7 @@ class ActiveUsersTest {
         ActiveUsers two = new ActiveUsers(2, clock);
 
         for (int i = 0; i < 50; i++) {
-            two.seen(new UUID(1, i), START.plusSeconds(60));
+            two.recordSeen(new UUID(1, i), START.plusSeconds(60));
         }
 
         assertThat(two.count()).isLessThanOrEqualTo(2);

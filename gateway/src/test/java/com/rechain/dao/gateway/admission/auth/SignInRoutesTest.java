@@ -22,7 +22,7 @@ class SignInRoutesTest {
         "PATCH," + PROPOSAL
     })
     void includeOperationsThatNeedAToken(String method, String uri) {
-        assertThat(routes.include(HttpMethod.valueOf(method), uri)).isTrue();
+        assertThat(routes.needsAccessToken(HttpMethod.valueOf(method), uri)).isTrue();
     }
 
     @ParameterizedTest
@@ -38,6 +38,6 @@ class SignInRoutesTest {
         "GET,/api/v1/nothing/like/this"
     })
     void leaveOutPublicOperations(String method, String uri) {
-        assertThat(routes.include(HttpMethod.valueOf(method), uri)).isFalse();
+        assertThat(routes.needsAccessToken(HttpMethod.valueOf(method), uri)).isFalse();
     }
 }

@@ -22,22 +22,22 @@ class AccountConcurrencyLimitTest {
         turns.leave(ada);
 
         assertThat(gone).endsWith(5, 6);
-        assertThat(turns.pause(ada, 1_000)).isZero();
+        assertThat(turns.pauseNanos(ada, 1_000)).isZero();
     }
 
     @Test
     void aFloodGoesOneAtATimeWithPausesUntilNoneWaits() {
-        enter(AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.FLOOD);
-        assertThat(turns.pause(ada, 1_000)).isEqualTo(9_000);
+        enter(AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.FLOOD_THRESHOLD);
+        assertThat(turns.pauseNanos(ada, 1_000)).isEqualTo(9_000);
 
-        leave(AccountConcurrencyLimit.AT_A_TIME);
-        assertThat(gone).hasSize(AccountConcurrencyLimit.AT_A_TIME + 1);
+        leave(AccountConcurrencyLimit.MAX_RUNNING);
+        assertThat(gone).hasSize(AccountConcurrencyLimit.MAX_RUNNING + 1);
 
-        leave(AccountConcurrencyLimit.FLOOD - 1);
+        leave(AccountConcurrencyLimit.FLOOD_THRESHOLD - 1);
         assertThat(gone)
-                .hasSize(AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.FLOOD)
+                .hasSize(AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.FLOOD_THRESHOLD)
                 .isSorted();
-        assertThat(turns.pause(ada, 1_000)).isZero();
+        assertThat(turns.pauseNanos(ada, 1_000)).isZero();
         leave(1);
         gone.clear();
         enter(7);
@@ -46,7 +46,7 @@ class AccountConcurrencyLimitTest {
 
     @Test
     void onlySoManyMayWait() {
-        enter(AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING - 1);
+        enter(AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.MAX_WAITING - 1);
         assertThat(turns.isFull(ada)).isFalse();
 
         enter(1);

@@ -64,7 +64,7 @@ class RateLimiterIT {
             }
         });
         String token = person(ada);
-        int most = AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING;
+        int most = AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.MAX_WAITING;
         List<Integer> statuses = new CopyOnWriteArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i <= most; i++) {
@@ -77,11 +77,11 @@ class RateLimiterIT {
             await().atMost(Duration.ofMinutes(1))
                     .until(() ->
                             statuses.contains(429)
-                                    && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
+                                    && held.size() >= AccountConcurrencyLimit.MAX_RUNNING);
 
             assertThat(vote(gateway, "a")).isEqualTo(201);
             assertThat(found(gateway, 1, TRUSTED.good(), HALL)).containsExactly(201);
-            assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
+            assertThat(held).hasSize(AccountConcurrencyLimit.MAX_RUNNING);
 
             service.respondWith(request -> request.response().setStatusCode(201).end());
             held.forEach(request -> request.response().setStatusCode(201).end());
@@ -100,11 +100,11 @@ class RateLimiterIT {
         HttpRequest.Builder request =
                 gateway.request("/api/v1/users/me")
                         .header("Authorization", "Bearer " + person(ada));
-        for (int i = 0; i < AccountConcurrencyLimit.AT_A_TIME; i++) {
+        for (int i = 0; i < AccountConcurrencyLimit.MAX_RUNNING; i++) {
             var _ = gateway.http().sendAsync(request.build(), BodyHandlers.discarding());
         }
-        await().until(() -> held.size() == AccountConcurrencyLimit.AT_A_TIME);
-        assertThat(turns(gateway, "running")).isEqualTo(AccountConcurrencyLimit.AT_A_TIME);
+        await().until(() -> held.size() == AccountConcurrencyLimit.MAX_RUNNING);
+        assertThat(turns(gateway, "running")).isEqualTo(AccountConcurrencyLimit.MAX_RUNNING);
 
         HttpResponse<String> refused = gateway.send(request);
 
@@ -114,7 +114,7 @@ class RateLimiterIT {
         assertThat(turns(gateway, "waiting")).isZero();
         held.forEach(one -> one.response().end());
         await().until(() -> turns(gateway, "running") == 0);
-        assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
+        assertThat(held).hasSize(AccountConcurrencyLimit.MAX_RUNNING);
     }
 
     @ParameterizedTest
@@ -125,7 +125,7 @@ class RateLimiterIT {
                 "GET /api/v1/users/me %s\r\nHost: a\r\nAuthorization: Bearer %s\r\n\r\n"
                         .formatted(version, person(ada));
 
-        for (int i = 0; i < 3 * AccountConcurrencyLimit.AT_A_TIME; i++) {
+        for (int i = 0; i < 3 * AccountConcurrencyLimit.MAX_RUNNING; i++) {
             try (RawClient client = new RawClient(gateway.port())) {
                 assertThat(client.send(request).readToEnd()).contains(" 201 ").endsWith("stored");
             }
@@ -224,7 +224,7 @@ class RateLimiterIT {
         List<Integer> statuses = new CopyOnWriteArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0;
-                    i <= AccountConcurrencyLimit.AT_A_TIME + AccountConcurrencyLimit.MOST_WAITING;
+                    i <= AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.MAX_WAITING;
                     i++) {
                 String proposal = "q" + i;
                 var _ = threads.submit(() -> statuses.add(vote(gateway, proposal)));
@@ -233,8 +233,8 @@ class RateLimiterIT {
                 await().atMost(Duration.ofMinutes(1))
                         .until(() ->
                                 statuses.contains(429)
-                                        && held.size() >= AccountConcurrencyLimit.AT_A_TIME);
-                assertThat(held).hasSize(AccountConcurrencyLimit.AT_A_TIME);
+                                        && held.size() >= AccountConcurrencyLimit.MAX_RUNNING);
+                assertThat(held).hasSize(AccountConcurrencyLimit.MAX_RUNNING);
             } finally {
                 service.respondWith(request -> request.response().setStatusCode(201).end());
                 held.forEach(request -> request.response().setStatusCode(400).end());

@@ -37,6 +37,6 @@ class EventBoundaryTest {
     }
 
     private void pass(String text) {
-        boundary.passed(Buffer.buffer(text));
+        boundary.update(Buffer.buffer(text));
     }
 }

@@ -33,10 +33,10 @@ class AdaptiveLimitTest {
     @Test
     void aTenthOfTheResponsesMayBeLate() {
         for (int i = 0; i < 18; i++) {
-            limit.responded(5 * MILLI, 200, now += MILLI);
+            limit.recordResponse(5 * MILLI, 200, now += MILLI);
         }
-        limit.responded(150 * MILLI, 200, now);
-        limit.responded(150 * MILLI, 200, now += 100 * MILLI);
+        limit.recordResponse(150 * MILLI, 200, now);
+        limit.recordResponse(150 * MILLI, 200, now += 100 * MILLI);
 
         assertThat(limit.get()).isEqualTo(256);
     }
@@ -102,7 +102,7 @@ class AdaptiveLimitTest {
     @Test
     void aReportedOverloadCountsAsLate() {
         for (int i = 0; i < 20; i++) {
-            limit.overloaded(200, now += 10 * MILLI);
+            limit.recordOverload(200, now += 10 * MILLI);
         }
 
         assertThat(limit.get()).isLessThan(256);
@@ -128,7 +128,7 @@ class AdaptiveLimitTest {
 
     private void window(int samples, long millis, int inFlight) {
         for (int i = 0; i < samples; i++) {
-            limit.responded(millis * MILLI, inFlight, now);
+            limit.recordResponse(millis * MILLI, inFlight, now);
             now += 110 * MILLI / (samples - 1);
         }
     }
@@ -145,7 +145,7 @@ class AdaptiveLimitTest {
         for (long at = 0; at < end; at += 1_000 * MILLI / offered) {
             while (!inFlight.isEmpty() && inFlight.peek()[1] <= at) {
                 long[] done = inFlight.remove();
-                limit.responded(done[1] - done[0], inFlight.size() + 1, done[1]);
+                limit.recordResponse(done[1] - done[0], inFlight.size() + 1, done[1]);
                 if (done[1] > end / 2) {
                     times.add(done[1] - done[0]);
                 }

@@ -14,7 +14,7 @@ class EventLoopDelayTest {
     @Test
     void aBurstRejectsNoRequests() {
         for (int i = 0; i < 100; i++) {
-            delay.delayed(i % 10 == 9 ? 0 : 10 * TARGET);
+            delay.recordDelay(i % 10 == 9 ? 0 : 10 * TARGET);
         }
 
         assertThat(delay.rejects(Priority.EXPORT)).isFalse();
@@ -52,15 +52,15 @@ class EventLoopDelayTest {
 
     @Test
     void aPunctualProbeIsTheLastOfItsInterval() {
-        assertThat(delay.delayed(0)).isEqualTo(100);
-        assertThat(delay.delayed(2 * TARGET)).isEqualTo(10);
-        assertThat(delay.delayed(0)).isEqualTo(90);
+        assertThat(delay.recordDelay(0)).isEqualTo(100);
+        assertThat(delay.recordDelay(2 * TARGET)).isEqualTo(10);
+        assertThat(delay.recordDelay(0)).isEqualTo(90);
     }
 
     private void interval(long nanos) {
         long millis = 0;
         while (millis < 100) {
-            millis += delay.delayed(nanos);
+            millis += delay.recordDelay(nanos);
         }
     }
 }

@@ -74,7 +74,7 @@ class SlowStartTest {
 
     private static void respond(SlowStart instance, long nanos) {
         for (int i = 0; i < 200; i++) {
-            instance.responded(nanos);
+            instance.recordResponse(nanos);
         }
     }
 }

@@ -14,18 +14,18 @@ class BrowserErrorLogTest {
 
     @Test
     void eachPlaceIsWrittenOnceAnHour() {
-        assertThat(log.isNew(at(1))).isTrue();
-        assertThat(log.isNew(at(1))).isFalse();
-        assertThat(log.isNew(at(2))).isTrue();
+        assertThat(log.markIfNew(at(1))).isTrue();
+        assertThat(log.markIfNew(at(1))).isFalse();
+        assertThat(log.markIfNew(at(2))).isTrue();
 
         now.addAndGet(Duration.ofHours(1).toNanos());
 
-        assertThat(log.isNew(at(1))).isTrue();
+        assertThat(log.markIfNew(at(1))).isTrue();
     }
 
     @Test
     void inventedPlacesCannotFillTheLog() {
-        assertThat(IntStream.range(0, 1_000).filter(line -> log.isNew(at(line)))).hasSize(50);
+        assertThat(IntStream.range(0, 1_000).filter(line -> log.markIfNew(at(line)))).hasSize(50);
     }
 
     private static ScriptError at(int line) {

@@ -16,8 +16,8 @@ class ReportLimitTest {
     void anAddressCanSendSixtyReportsAMinute() {
         send(60, "192.0.2.1");
 
-        assertThat(limit.allows("192.0.2.1")).isFalse();
-        assertThat(limit.allows("192.0.2.2")).isTrue();
+        assertThat(limit.tryAcquire("192.0.2.1")).isFalse();
+        assertThat(limit.tryAcquire("192.0.2.2")).isTrue();
     }
 
     @Test
@@ -25,11 +25,11 @@ class ReportLimitTest {
         send(59, "192.0.2.1");
         now.addAndGet(Duration.ofSeconds(59).toNanos());
         send(2, "192.0.2.1");
-        assertThat(limit.allows("192.0.2.1")).isFalse();
+        assertThat(limit.tryAcquire("192.0.2.1")).isFalse();
 
         now.addAndGet(Duration.ofSeconds(2).toNanos());
 
-        assertThat(limit.allows("192.0.2.1")).isTrue();
+        assertThat(limit.tryAcquire("192.0.2.1")).isTrue();
     }
 
     @ParameterizedTest
@@ -43,12 +43,12 @@ class ReportLimitTest {
     void aNetworkOfVersionSixCountsAsOneAddress(String first, String second, boolean allowed) {
         send(60, first);
 
-        assertThat(limit.allows(second)).isEqualTo(allowed);
+        assertThat(limit.tryAcquire(second)).isEqualTo(allowed);
     }
 
     private void send(int reports, String address) {
         for (int i = 0; i < reports; i++) {
-            limit.allows(address);
+            limit.tryAcquire(address);
         }
     }
 }

@@ -57,16 +57,16 @@ class UpstreamsTest {
 
     @Test
     void theGatewayAsksNoInstanceThatIsStillStarting() {
-        assertThat(votes.inTurn(0)).isEmpty();
+        assertThat(votes.roundRobin(0)).isEmpty();
         upstreams.resolve();
         List<Instance> all = votes.instances();
-        assertThat(votes.inTurn(1)).contains(all.get(1));
+        assertThat(votes.roundRobin(1)).contains(all.get(1));
 
         all.getFirst().setReadiness(Readiness.READY);
         all.getLast().setReadiness(Readiness.READY);
 
         assertThat(List.of(0, 1, 2))
-                .map(turn -> votes.inTurn(turn).orElseThrow())
+                .map(turn -> votes.roundRobin(turn).orElseThrow())
                 .containsExactly(all.getFirst(), all.getLast(), all.getFirst());
     }
 

@@ -39,7 +39,7 @@ public class Addresses {
      * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     AddressesView of(List<String> keys, UUID readerId) {
-        Instant end = signed.end();
+        Instant end = signed.expiry();
         return new AddressesView(
                 readable(keys, readerId).stream().map(file -> address(file, end)).toList());
     }
@@ -56,18 +56,18 @@ public class Addresses {
         Map<FileKey, ReadableFile> found =
                 files.find(wanted).stream()
                         .collect(Collectors.toMap(ReadableFile::key, Function.identity()));
-        Map<UUID, Boolean> member = new HashMap<>();
+        Map<UUID, Boolean> memberBySpace = new HashMap<>();
         return wanted.stream()
                 .flatMap(key -> Stream.ofNullable(found.get(key)))
-                .filter(file -> mayRead(file, readerId, member))
+                .filter(file -> mayRead(file, readerId, memberBySpace))
                 .toList();
     }
 
-    private boolean mayRead(ReadableFile file, UUID readerId, Map<UUID, Boolean> member) {
+    private boolean mayRead(ReadableFile file, UUID readerId, Map<UUID, Boolean> memberBySpace) {
         UUID spaceId = file.spaceId();
         return file.isOpen()
                 || spaceId == null
-                || member.computeIfAbsent(spaceId, space -> isMember(space, readerId));
+                || memberBySpace.computeIfAbsent(spaceId, space -> isMember(space, readerId));
     }
 
     private Address address(ReadableFile file, Instant end) {

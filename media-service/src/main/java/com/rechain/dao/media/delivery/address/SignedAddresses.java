@@ -39,7 +39,7 @@ public class SignedAddresses {
      * The expiry time for a URL signed now. It is rounded up to the full hour, so that a reloaded
      * page gets the same URLs and the browser's cache is used.
      */
-    public Instant end() {
+    public Instant expiry() {
         Instant earliest = clock.instant().plus(validFor);
         Instant hour = earliest.truncatedTo(ChronoUnit.HOURS);
         return hour.equals(earliest) ? hour : hour.plus(1, ChronoUnit.HOURS);

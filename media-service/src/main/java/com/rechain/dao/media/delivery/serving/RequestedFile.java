@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 record RequestedFile(FileKey key, int width, @Nullable Format format) {
     private static final Pattern NAME =
             Pattern.compile("(" + FileKey.PATTERN + ")(?:-([0-9]{3,4}))?(?:\\.(webp|jpeg))?");
-    private static final int WIDTH = 3;
-    private static final int FORMAT = 4;
+    private static final int WIDTH_GROUP = 3;
+    private static final int FORMAT_GROUP = 4;
 
     /** Parses the last segment of a URL; empty if it is not a valid file name. */
     static Optional<RequestedFile> parse(String name) {
@@ -26,7 +26,7 @@ record RequestedFile(FileKey key, int width, @Nullable Format format) {
             return Optional.empty();
         }
         return FileKey.parse(parts.group(1))
-                .flatMap(key -> of(key, parts.group(WIDTH), parts.group(FORMAT)));
+                .flatMap(key -> of(key, parts.group(WIDTH_GROUP), parts.group(FORMAT_GROUP)));
     }
 
     private static Optional<RequestedFile> of(

@@ -49,7 +49,7 @@ class ServedFiles {
         if (requested.format() == null) {
             response.header(HttpHeaders.VARY, HttpHeaders.ACCEPT);
         }
-        return isKnown(request, name)
+        return matchesIfNoneMatch(request, name)
                 ? response.status(Response.Status.NOT_MODIFIED).build()
                 : send(
                         response.type(format.contentType()),
@@ -61,7 +61,7 @@ class ServedFiles {
         FileType type = FileType.ofName(file.name()).orElse(FileType.PDF);
         String name = file.id() + "." + type.extension();
         ResponseBuilder response = response(name, caching);
-        return isKnown(request, name)
+        return matchesIfNoneMatch(request, name)
                 ? response.status(Response.Status.NOT_MODIFIED).build()
                 : send(
                         response.type(type.contentType())
@@ -81,8 +81,8 @@ class ServedFiles {
                 .header("Content-Security-Policy", POLICY);
     }
 
-    private static boolean isKnown(HttpServerRequest request, String name) {
-        return IfNoneMatch.names(request.getHeader(HttpHeaders.IF_NONE_MATCH), tag(name));
+    private static boolean matchesIfNoneMatch(HttpServerRequest request, String name) {
+        return IfNoneMatch.matches(request.getHeader(HttpHeaders.IF_NONE_MATCH), tag(name));
     }
 
     private static String tag(String name) {

@@ -61,9 +61,9 @@ public final class FileCheck {
     private static FileVerdict check(Path path, ByteBuffer file, String name) throws IOException {
         byte[] first = new byte[Math.min(FileType.FIRST_BYTES, file.limit())];
         file.get(0, first);
-        Optional<FileType> signed = FileType.of(first);
-        if (signed.isPresent()) {
-            return checked(signed.get(), file, name);
+        Optional<FileType> bySignature = FileType.of(first);
+        if (bySignature.isPresent()) {
+            return checkContentAndName(bySignature.get(), file, name);
         }
         if (OfficeArchive.begins(file)) {
             return office(OfficeArchive.check(path), name);
@@ -75,24 +75,24 @@ public final class FileCheck {
         boolean isText = TextFile.isText(file);
         // A text may quote the header of a PDF.
         if (PdfFile.hasHeader(file) && !(isText && namedText.isPresent())) {
-            return checked(FileType.PDF, file, name);
+            return checkContentAndName(FileType.PDF, file, name);
         }
         // SVG, HTML and scripts are text too; only the extension reveals them.
-        return isText && named(namedText.orElse(FileType.TXT), name) instanceof Accepted text
+        return isText && checkName(namedText.orElse(FileType.TXT), name) instanceof Accepted text
                 ? text
                 : Refused.NOT_SUPPORTED;
     }
 
-    private static FileVerdict checked(FileType type, ByteBuffer file, String name) {
+    private static FileVerdict checkContentAndName(FileType type, ByteBuffer file, String name) {
         return refusal(type, file)
                 .<FileVerdict>map(refused -> refused)
-                .orElseGet(() -> named(type, name));
+                .orElseGet(() -> checkName(type, name));
     }
 
     private static FileVerdict office(String contentType, String name) {
         return FileType.ofContentType(contentType)
                 .filter(FileType::isOffice)
-                .map(type -> named(type, name))
+                .map(type -> checkName(type, name))
                 .orElse(Refused.NOT_SUPPORTED);
     }
 
@@ -107,8 +107,8 @@ public final class FileCheck {
         };
     }
 
-    private static FileVerdict named(FileType type, String name) {
-        return FileExtensionCheck.fitting(type, name)
+    private static FileVerdict checkName(FileType type, String name) {
+        return FileExtensionCheck.downloadName(type, name)
                 .<FileVerdict>map(fitting -> new Accepted(type, fitting))
                 .orElse(Refused.DISGUISED);
     }
@@ -126,6 +126,6 @@ public final class FileCheck {
         if (isTooLong || header.width() * header.height() > MAX_PIXELS) {
             return Optional.of(Refused.TOO_MANY_PIXELS);
         }
-        return PolyglotCheck.isIn(file) ? Optional.of(Refused.DISGUISED) : Optional.empty();
+        return PolyglotCheck.isPolyglot(file) ? Optional.of(Refused.DISGUISED) : Optional.empty();
     }
 }

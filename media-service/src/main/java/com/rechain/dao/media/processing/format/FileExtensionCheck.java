@@ -41,7 +41,7 @@ final class FileExtensionCheck {
      * picture may have another picture's extension, and an office document another office
      * extension, because programs mix them up.
      */
-    static Optional<String> fitting(FileType type, String name) {
+    static Optional<String> downloadName(FileType type, String name) {
         String plain = UNSAFE.matcher(name.substring(lastFolder(name) + 1)).replaceAll("").strip();
         Matcher parts = EXTENSION.matcher(plain);
         if (!parts.matches()) {

@@ -53,7 +53,7 @@ public class FileCatalogue {
     }
 
     /** The problem if a file of this size would exceed a quota; empty if it fits. */
-    public Optional<Problem> exceeded(UUID personId, @Nullable UUID spaceId, long bytes) {
+    public Optional<Problem> checkQuotas(UUID personId, @Nullable UUID spaceId, long bytes) {
         return primary.call(connection -> quotas.exceeded(connection, personId, spaceId, bytes));
     }
 
@@ -73,7 +73,7 @@ public class FileCatalogue {
             return new AddFileOutcome.Present(
                     FileRows.find(connection, file.key().hash()).orElseThrow());
         }
-        Optional<Problem> exceeded = quotas.use(connection, uploaderId, spaceId, file.bytes());
+        Optional<Problem> exceeded = quotas.tryCharge(connection, uploaderId, spaceId, file.bytes());
         if (exceeded.isPresent()) {
             FileRows.remove(connection, file.id());
             return new AddFileOutcome.Exceeded(exceeded.get());
@@ -104,7 +104,7 @@ public class FileCatalogue {
     public boolean takeBack(MediaFile file) {
         return primary.transact(connection -> {
             lock(connection, file);
-            if (FileRows.lockAndTellIfShared(connection, file.id(), clock.instant())) {
+            if (FileRows.lockAndCheckShared(connection, file.id(), clock.instant())) {
                 return false;
             }
             delete(connection, file, () -> true);

@@ -101,7 +101,7 @@ final class FileRows {
     }
 
     /** Locks a file's row; returns whether another user's recent upload protects it. */
-    static boolean lockAndTellIfShared(Connection connection, UUID id, Instant now)
+    static boolean lockAndCheckShared(Connection connection, UUID id, Instant now)
             throws SQLException {
         return Sql.of(SHARED_UNTIL)
                 .with(id)

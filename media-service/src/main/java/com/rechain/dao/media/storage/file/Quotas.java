@@ -25,26 +25,26 @@ public class Quotas {
     // deadlock when they update it.
     private static final String ADD_PERSON =
             "INSERT INTO daily_usage (account_id, day, bytes) VALUES (?, ?, 0) ON DUPLICATE KEY UPDATE bytes = bytes";
-    private static final String OF_PERSON =
+    private static final String SELECT_PERSON_USAGE =
             "SELECT IF(day = ?, bytes, 0) FROM daily_usage WHERE account_id = ?";
     private static final String SET_PERSON =
             "UPDATE daily_usage SET day = ?, bytes = ? WHERE account_id = ?";
     private static final String ADD_SPACE =
             "INSERT INTO space_usage (space_id, bytes) VALUES (?, 0) ON DUPLICATE KEY UPDATE bytes = bytes";
-    private static final String OF_SPACE = "SELECT bytes FROM space_usage WHERE space_id = ?";
+    private static final String SELECT_SPACE_USAGE = "SELECT bytes FROM space_usage WHERE space_id = ?";
     private static final String CHANGE_SPACE =
             "UPDATE space_usage SET bytes = bytes + ? WHERE space_id = ?";
     private static final String LOCK = " FOR UPDATE";
 
     private final Primary primary;
-    private final long mostPerDay;
-    private final long mostPerSpace;
+    private final long maxPerDay;
+    private final long maxPerSpace;
     private final Clock clock;
 
     Quotas(Primary primary, MediaConfig config, Clock clock) {
         this.primary = primary;
-        mostPerDay = config.megabytesPerDay() * MEGABYTE;
-        mostPerSpace = config.megabytesPerSpace() * MEGABYTE;
+        maxPerDay = config.megabytesPerDay() * MEGABYTE;
+        maxPerSpace = config.megabytesPerSpace() * MEGABYTE;
         this.clock = clock;
     }
 
@@ -54,8 +54,8 @@ public class Quotas {
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         return exceeded(
-                number(connection, Sql.of(OF_PERSON).with(today, personId)),
-                spaceId == null ? 0 : number(connection, Sql.of(OF_SPACE).with(spaceId)),
+                number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId)),
+                spaceId == null ? 0 : number(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
                 bytes);
     }
 
@@ -63,12 +63,12 @@ public class Quotas {
      * Locks the usage rows of the user and the space, and adds {@code bytes}; or returns the
      * problem if that would exceed a quota. Must be called in a transaction.
      */
-    Optional<Problem> use(Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
+    Optional<Problem> tryCharge(Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         long ofSpace = spaceId == null ? 0 : lock(connection, spaceId);
         Sql.of(ADD_PERSON).with(personId, today).update(connection);
-        long ofPerson = number(connection, Sql.of(OF_PERSON).with(today, personId).add(LOCK));
+        long ofPerson = number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
         Optional<Problem> exceeded = exceeded(ofPerson, ofSpace, bytes);
         if (exceeded.isEmpty()) {
             Sql.of(SET_PERSON).with(today, ofPerson + bytes, personId).update(connection);
@@ -82,7 +82,7 @@ public class Quotas {
     /** Locks a space's usage row, the first lock of an add or delete; returns the bytes used. */
     long lock(Connection connection, UUID spaceId) throws SQLException {
         Sql.of(ADD_SPACE).with(spaceId).update(connection);
-        return number(connection, Sql.of(OF_SPACE).with(spaceId).add(LOCK));
+        return number(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId).add(LOCK));
     }
 
     /** Subtracts a removed file from its space's usage, but not from the user's daily usage. */
@@ -99,17 +99,17 @@ public class Quotas {
     }
 
     private Optional<Problem> exceeded(long ofPerson, long ofSpace, long bytes) {
-        if (ofPerson + bytes > mostPerDay) {
+        if (ofPerson + bytes > maxPerDay) {
             return Optional.of(
                     MediaProblem.UPLOAD_QUOTA_REACHED.with(
                             "You can upload %d MB a day. Try again tomorrow, or send a smaller file."
-                                    .formatted(mostPerDay / MEGABYTE)));
+                                    .formatted(maxPerDay / MEGABYTE)));
         }
-        return ofSpace + bytes > mostPerSpace
+        return ofSpace + bytes > maxPerSpace
                 ? Optional.of(
                         MediaProblem.UPLOAD_QUOTA_REACHED.with(
                                 "The files of a space can take up %d MB. Ask its admins to remove some."
-                                        .formatted(mostPerSpace / MEGABYTE)))
+                                        .formatted(maxPerSpace / MEGABYTE)))
                 : Optional.empty();
     }
 

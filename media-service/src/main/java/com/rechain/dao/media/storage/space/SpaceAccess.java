@@ -27,11 +27,11 @@ public class SpaceAccess {
     }
 
     /** Why {@code userId} may not add files to the space; empty if they may. */
-    public Optional<Problem> refusesFilesOf(UUID userId, UUID spaceId) {
+    public Optional<Problem> checkUpload(UUID userId, UUID spaceId) {
         return switch (users.membership(spaceId, userId)) {
-            case Membership.Member _ -> closed(spaceId);
+            case Membership.Member _ -> refuseIfClosed(spaceId);
             case Membership.NotMember _ ->
-                    Optional.of(stranger(spaceId, "Only members of the space may add files."));
+                    Optional.of(nonMemberProblem(spaceId, "Only members of the space may add files."));
             case Membership.Unknown _ -> Optional.of(MediaProblem.membershipUnknown());
         };
     }
@@ -41,7 +41,7 @@ public class SpaceAccess {
      * an operator of the platform. API tokens never count as operators.
      * @param spaceId null for a profile picture
      */
-    public Optional<Problem> refusesModerationBy(Caller caller, @Nullable UUID spaceId) {
+    public Optional<Problem> checkModeration(Caller caller, @Nullable UUID spaceId) {
         Membership membership =
                 spaceId == null
                         ? new Membership.NotMember()
@@ -69,11 +69,11 @@ public class SpaceAccess {
         }
         return membership instanceof Membership.Unknown
                 ? MediaProblem.membershipUnknown()
-                : stranger(spaceId, detail);
+                : nonMemberProblem(spaceId, detail);
     }
 
-    private Problem stranger(UUID spaceId, String detail) {
-        return switch (lookUp(spaceId)) {
+    private Problem nonMemberProblem(UUID spaceId, String detail) {
+        return switch (fetchAndStore(spaceId)) {
             case SpaceLookup.Known space when Visibility.of(space.visibility()).isOpen() ->
                     forbidden(detail);
             // Users who are not members must not learn that a private space exists.
@@ -85,19 +85,19 @@ public class SpaceAccess {
     }
 
     /** The problem if the space is closed. Fetches and stores the space if it is unknown. */
-    private Optional<Problem> closed(UUID spaceId) {
+    private Optional<Problem> refuseIfClosed(UUID spaceId) {
         Optional<KnownSpace> stored = spaces.find(spaceId);
         if (stored.isPresent()) {
-            return closed(stored.get().closed());
+            return refuseIfClosed(stored.get().closed());
         }
-        return switch (lookUp(spaceId)) {
-            case SpaceLookup.Known space -> closed(space.isClosed());
+        return switch (fetchAndStore(spaceId)) {
+            case SpaceLookup.Known space -> refuseIfClosed(space.isClosed());
             case SpaceLookup.NoSuchSpace _, SpaceLookup.Unknown _ ->
                     Optional.of(MediaProblem.membershipUnknown());
         };
     }
 
-    private static Optional<Problem> closed(boolean closed) {
+    private static Optional<Problem> refuseIfClosed(boolean closed) {
         return closed
                 ? Optional.of(
                         MediaProblem.SPACE_CLOSED.with(
@@ -105,7 +105,7 @@ public class SpaceAccess {
                 : Optional.empty();
     }
 
-    private SpaceLookup lookUp(UUID spaceId) {
+    private SpaceLookup fetchAndStore(UUID spaceId) {
         SpaceLookup found = users.space(spaceId);
         if (found instanceof SpaceLookup.Known space) {
             spaces.store(

@@ -30,7 +30,7 @@ public final class FolderStore implements FileStore {
     private static final String UNFINISHED = ".unfinished";
 
     /** An unfinished file older than this was left by a killed process. */
-    private static final Duration GIVEN_UP = Duration.ofDays(1);
+    private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
     /** The disk space that stays free for other programs. */
     private static final long RESERVE = 64L << 20;
@@ -58,7 +58,7 @@ public final class FolderStore implements FileStore {
             // The folder itself may be a symbolic link, but its contents must not be.
             root = folder.toRealPath();
             unfinished = Files.createDirectories(root.resolve(UNFINISHED));
-            deleteGivenUp();
+            deleteAbandoned();
         } catch (IOException e) {
             throw failure("create the folder", e);
         }
@@ -191,10 +191,10 @@ public final class FolderStore implements FileStore {
         }
     }
 
-    private void deleteGivenUp() throws IOException {
+    private void deleteAbandoned() throws IOException {
         // Reads the file system's clock, which may differ from ours.
         Path latest = Files.createFile(unfinished.resolve(Ids.next().toString()));
-        long limit = latest.toFile().lastModified() - GIVEN_UP.toMillis();
+        long limit = latest.toFile().lastModified() - ABANDONED_AFTER.toMillis();
         Files.delete(latest);
         try (Stream<Path> files = Files.list(unfinished)) {
             for (Path file : files.toList()) {

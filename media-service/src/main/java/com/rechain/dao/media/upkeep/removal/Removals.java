@@ -78,9 +78,9 @@ class Removals {
         if (own && file.state() == FileState.AVAILABLE && isUnused(key) && files.takeBack(file)) {
             return Optional.empty();
         }
-        Optional<Problem> refusal = access.refusesModerationBy(caller, file.spaceId());
+        Optional<Problem> refusal = access.checkModeration(caller, file.spaceId());
         if (refusal.isPresent()) {
-            return own ? Optional.of(inUse()) : refusal.map(Removals::withoutTraces);
+            return own ? Optional.of(inUse()) : refusal.map(Removals::hideExistence);
         }
         String cleaned = reason == null ? "" : WrittenText.clean(reason);
         Optional<FieldError> error = REASON.check("reason", cleaned);
@@ -92,7 +92,7 @@ class Removals {
 
     private boolean isUnused(FileKey key) {
         try {
-            return uses.of(Set.of(key.hash())).isEmpty();
+            return uses.findUsed(Set.of(key.hash())).isEmpty();
         } catch (WebApplicationException | ProcessingException e) {
             throw new ProblemException(MediaProblem.usesUnknown(), e);
         }
@@ -115,7 +115,7 @@ class Removals {
     }
 
     /** Uses one 404 text, so non-members cannot test whether a private space has a file. */
-    private static Problem withoutTraces(Problem refusal) {
+    private static Problem hideExistence(Problem refusal) {
         return refusal.status() == PlatformProblem.NOT_FOUND.status() ? noSuchFile() : refusal;
     }
 

@@ -17,19 +17,19 @@ final class DueFileRows {
             FOR UPDATE SKIP LOCKED\
             """;
     private static final String CLAIM = "UPDATE file SET check_at = ? WHERE hash IN ";
-    private static final String NOTE =
+    private static final String RECORD_CHECK =
             "UPDATE file SET check_at = ?, unused_since = ? WHERE check_at = ? AND hash IN ";
     private static final String LOCK =
             "SELECT 1 FROM file WHERE hash = ? AND check_at = ? FOR UPDATE";
 
     private DueFileRows() {}
 
-    /** Leases up to {@code most} due files until {@code until}. */
-    static List<DueFile> claim(Connection connection, int most, Instant now, Instant until)
+    /** Leases up to {@code max} due files until {@code until}. */
+    static List<DueFile> claim(Connection connection, int max, Instant now, Instant until)
             throws SQLException {
         List<DueFile> due =
                 Sql.of(DUE)
-                        .with(now, most)
+                        .with(now, max)
                         .list(
                                 connection,
                                 row ->
@@ -48,17 +48,17 @@ final class DueFileRows {
      * Stores a check's result and the time of the next check. Skips files that were uploaded again
      * since they were leased.
      */
-    static int note(
+    static int recordCheck(
             Connection connection,
             Collection<String> hashes,
             Instant reservedUntil,
-            Instant next,
+            Instant nextCheckAt,
             @Nullable Instant unusedSince)
             throws SQLException {
         return hashes.isEmpty()
                 ? 0
-                : Sql.of(NOTE)
-                        .with(next, unusedSince, reservedUntil)
+                : Sql.of(RECORD_CHECK)
+                        .with(nextCheckAt, unusedSince, reservedUntil)
                         .add(Sql.marks(hashes.size()), hashes.toArray())
                         .update(connection);
     }

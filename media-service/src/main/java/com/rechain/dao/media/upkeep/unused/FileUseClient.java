@@ -31,7 +31,7 @@ public class FileUseClient {
      * Filters {@code hashes} to the files that are in use. Throws if one of the services gives no
      * clear answer, so that a missing answer never looks like "not in use".
      */
-    public Set<String> of(Collection<String> hashes) {
+    public Set<String> findUsed(Collection<String> hashes) {
         FileUseRequest request = new FileUseRequest(List.copyOf(hashes));
         Set<String> used = new HashSet<>(users.usedFiles(request).used());
         used.addAll(proposals.usedFiles(request).used());

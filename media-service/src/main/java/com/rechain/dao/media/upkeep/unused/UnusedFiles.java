@@ -55,16 +55,16 @@ public class UnusedFiles {
         if (due.isEmpty()) {
             return 0;
         }
-        Set<String> used = uses.of(due.stream().map(DueFile::hash).toList());
+        Set<String> used = uses.findUsed(due.stream().map(DueFile::hash).toList());
         Instant next = now.plus(config.pause());
         primary.call(connection -> {
-            DueFileRows.note(
+            DueFileRows.recordCheck(
                     connection,
                     due.stream().map(DueFile::hash).filter(used::contains).toList(),
                     reservedUntil,
                     next,
                     null);
-            return DueFileRows.note(
+            return DueFileRows.recordCheck(
                     connection,
                     due.stream()
                             .filter(file ->

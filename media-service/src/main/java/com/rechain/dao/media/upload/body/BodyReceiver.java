@@ -22,45 +22,45 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class BodyReceiver {
     /** The largest file that can be uploaded. */
-    public static final long LARGEST = 10 * 1024 * 1024;
+    public static final long MAX_FILE_BYTES = 10 * 1024 * 1024;
 
     private static final Logger LOG = Logger.getLogger(BodyReceiver.class);
     private static final int BUFFER = 65_536;
     // Below the HTTP server's limit, at which it would disconnect without an error.
-    private static final long MAX_SKIPPED = LARGEST + 1_000_000;
+    private static final long MAX_SKIPPED = MAX_FILE_BYTES + 1_000_000;
 
     private final CurrentVertxRequest request;
-    private final Duration longest;
+    private final Duration timeout;
     private final Clock clock;
 
     BodyReceiver(CurrentVertxRequest request, MediaConfig config, Clock clock) {
         this.request = request;
-        this.longest = config.receiveWithin();
+        this.timeout = config.receiveWithin();
         this.clock = clock;
     }
 
     /**
-     * Writes the next {@code most} bytes, or fewer if the body ends first. After a failure, {@code
+     * Writes the next {@code maxBytes} bytes, or fewer if the body ends first. After a failure, {@code
      * target} holds the bytes received so far.
      * @return how many bytes were written
      * @throws ProblemException {@code request-timeout} if the connection is lost or the body takes
      * too long, {@code storage-unavailable} if the disk is full
      */
-    public long receive(InputStream body, Path target, long most) {
+    public long receive(InputStream body, Path target, long maxBytes) {
         try (OutputStream out = Files.newOutputStream(target)) {
-            return copy(body, out, most);
+            return copy(body, out, maxBytes);
         } catch (IOException e) {
             LOG.errorf("Failed to write a received file to the temporary folder: %s", e);
             throw new ProblemException(MediaProblem.notStored(), e);
         }
     }
 
-    private long copy(InputStream body, OutputStream out, long most) throws IOException {
-        Instant end = clock.instant().plus(longest);
+    private long copy(InputStream body, OutputStream out, long maxBytes) throws IOException {
+        Instant end = clock.instant().plus(timeout);
         byte[] buffer = new byte[BUFFER];
         long written = 0;
-        while (written < most) {
-            int read = read(body, buffer, (int) Math.min(BUFFER, most - written));
+        while (written < maxBytes) {
+            int read = read(body, buffer, (int) Math.min(BUFFER, maxBytes - written));
             if (read < 0) {
                 break;
             }
@@ -78,9 +78,9 @@ public class BodyReceiver {
         return read(body, new byte[1], 1) < 0;
     }
 
-    private static int read(InputStream body, byte[] buffer, int most) {
+    private static int read(InputStream body, byte[] buffer, int maxBytes) {
         try {
-            return body.read(buffer, 0, most);
+            return body.read(buffer, 0, maxBytes);
         } catch (IOException e) {
             throw new ProblemException(
                     PlatformProblem.REQUEST_TIMEOUT.with(
@@ -116,6 +116,6 @@ public class BodyReceiver {
         return new ProblemException(
                 PlatformProblem.REQUEST_TIMEOUT.with(
                         "The file did not arrive within %d seconds. Send it in parts, and continue where it stopped."
-                                .formatted(longest.toSeconds())));
+                                .formatted(timeout.toSeconds())));
     }
 }

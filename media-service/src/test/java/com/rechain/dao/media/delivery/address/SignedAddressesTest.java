@@ -22,8 +22,8 @@ class SignedAddressesTest {
 
     @Test
     void anAddressWorksForAnHourRoundedUp() {
-        assertThat(addresses.end()).isEqualTo("2026-12-24T20:00:00Z");
-        assertThat(at(Instant.parse("2026-12-24T18:00:00Z"), "").end())
+        assertThat(addresses.expiry()).isEqualTo("2026-12-24T20:00:00Z");
+        assertThat(at(Instant.parse("2026-12-24T18:00:00Z"), "").expiry())
                 .isEqualTo("2026-12-24T19:00:00Z");
     }
 
@@ -32,7 +32,7 @@ class SignedAddressesTest {
         Signed signed = signed();
 
         assertThat(signed.remaining(addresses, FILE)).contains(Duration.ofMinutes(100));
-        assertThat(signed.remaining(at(addresses.end(), "one secret"), FILE)).isEmpty();
+        assertThat(signed.remaining(at(addresses.expiry(), "one secret"), FILE)).isEmpty();
     }
 
     @Test
@@ -56,7 +56,7 @@ class SignedAddressesTest {
     }
 
     private Signed signed() {
-        String[] parts = addresses.query(FILE, addresses.end()).split("[=&]", -1);
+        String[] parts = addresses.query(FILE, addresses.expiry()).split("[=&]", -1);
         return new Signed(parts[1], parts[3]);
     }
 

@@ -31,8 +31,8 @@ class QuotasIT {
                         100,
                         () ->
                                 primary.transact(connection ->
-                                        quotas.use(connection, person, space, 1).isEmpty()
-                                                && quotas.use(connection, person, null, 1)
+                                        quotas.tryCharge(connection, person, space, 1).isEmpty()
+                                                && quotas.tryCharge(connection, person, null, 1)
                                                         .isEmpty()));
 
         try (ExecutorService threads = Executors.newFixedThreadPool(4)) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class EventBackfill {
     private static final Logger LOG = Logger.getLogger(EventBackfill.class);
-    private static final int TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final long LONGEST_PAUSE_MILLIS = 2_000;
     // These two events describe their space or proposal fully, so they need no import.
@@ -31,7 +31,7 @@ public class EventBackfill {
     // Mail requests from before the installation are applied too: no other service sends mail.
     private static final String MAIL_REQUESTED = "mail.requested.v1";
     // Statuses of a temporary outage. An older release answers 404 until it is upgraded.
-    private static final Set<Integer> PASSING = Set.of(404, 429, 502, 503, 504);
+    private static final Set<Integer> OUTAGE_STATUSES = Set.of(404, 429, 502, 503, 504);
 
     private final Installation installation;
     private final SpaceBackfill spaces;
@@ -57,7 +57,7 @@ public class EventBackfill {
      * Events from before the installation are skipped, because the import covers their changes.
      * Blocks while another service is down, so that events stay in order.
      */
-    public boolean isNews(ConsumerRecord<String, String> record) throws InterruptedException {
+    public boolean prepareIfNews(ConsumerRecord<String, String> record) throws InterruptedException {
         Event event;
         Subject subject;
         try {
@@ -70,9 +70,9 @@ public class EventBackfill {
         long pause = FIRST_PAUSE_MILLIS;
         for (int attempt = 1; ; attempt++) {
             try {
-                return isNews(event, subject);
+                return prepareIfNews(event, subject);
             } catch (RuntimeException e) {
-                if (attempt >= TRIES && !isOutage(e)) {
+                if (attempt >= MAX_ATTEMPTS && !isOutage(e)) {
                     LOG.errorf(
                             e,
                             "Failed to read what event %s (%s) is about; some people may not be told of it",
@@ -89,7 +89,7 @@ public class EventBackfill {
         }
     }
 
-    private boolean isNews(Event event, Subject subject) {
+    private boolean prepareIfNews(Event event, Subject subject) {
         if (event.type().equals(MAIL_REQUESTED)) {
             return true;
         }
@@ -98,18 +98,18 @@ public class EventBackfill {
         }
         UUID spaceId = subject.spaceId();
         if (spaceId != null && !event.type().equals(SPACE_CREATED)) {
-            spaces.learn(spaceId);
+            spaces.importIfMissing(spaceId);
         }
         UUID proposalId = subject.proposalId();
         if (proposalId != null && !event.type().equals(PROPOSAL_PUBLISHED)) {
-            proposals.learn(proposalId);
+            proposals.importIfMissing(proposalId);
         }
         return true;
     }
 
     private static boolean isOutage(RuntimeException failure) {
         return failure instanceof WebApplicationException answer
-                ? PASSING.contains(answer.getResponse().getStatus())
+                ? OUTAGE_STATUSES.contains(answer.getResponse().getStatus())
                 : RemoteFailure.isCauseOf(failure) || Unavailability.isCauseOf(failure);
     }
 }

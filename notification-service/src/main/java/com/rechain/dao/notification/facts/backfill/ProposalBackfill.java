@@ -39,9 +39,9 @@ public class ProposalBackfill {
      * Imports the proposal if it is published and not stored yet. Must not be called in a
      * transaction. Throws if proposal-service does not respond.
      */
-    public void learn(UUID proposalId) {
+    public void importIfMissing(UUID proposalId) {
         if (!proposals.isStored(proposalId)) {
-            proposals.add(earlier(votes.votes(List.of(proposalId.toString())).votes()));
+            proposals.add(toEarlierProposal(votes.votes(List.of(proposalId.toString())).votes()));
         }
     }
 
@@ -50,7 +50,7 @@ public class ProposalBackfill {
      * or to repeat a page after a crash.
      * @return whether more pages remain
      */
-    boolean readRunning() {
+    boolean importNextPage() {
         VotesRead read = installation.votesRead();
         if (read.complete()) {
             return false;
@@ -59,7 +59,7 @@ public class ProposalBackfill {
         boolean more = page.size() == PAGE;
         QuarkusTransaction.requiringNew()
                 .run(() -> {
-                    proposals.add(earlier(page));
+                    proposals.add(toEarlierProposal(page));
                     if (!page.isEmpty()) {
                         installation.advanceVotes(page.getLast().proposalId());
                     }
@@ -70,16 +70,16 @@ public class ProposalBackfill {
         return more;
     }
 
-    private List<EarlierProposal> earlier(List<VoteResponse> found) {
+    private List<EarlierProposal> toEarlierProposal(List<VoteResponse> found) {
         Instant installedAt = installation.instant();
-        return found.stream().map(vote -> earlier(vote, installedAt)).toList();
+        return found.stream().map(vote -> toEarlierProposal(vote, installedAt)).toList();
     }
 
     /**
      * The proposal as it was when this service was installed; later changes arrive as events. A
      * reminder that was due before the installation is skipped.
      */
-    static EarlierProposal earlier(VoteResponse vote, Instant installedAt) {
+    static EarlierProposal toEarlierProposal(VoteResponse vote, Instant installedAt) {
         boolean over =
                 isBefore(vote.concludedAt(), installedAt)
                         || isBefore(vote.canceledAt(), installedAt);

@@ -26,7 +26,7 @@ public class RunningVotes {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void read() {
         if (!finished) {
-            work.drain(proposals::readRunning);
+            work.drain(proposals::importNextPage);
             finished = true;
         }
     }

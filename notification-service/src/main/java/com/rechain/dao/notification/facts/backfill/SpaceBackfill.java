@@ -60,7 +60,7 @@ public class SpaceBackfill {
      * Imports the space if it exists and is not imported yet. Must not be called in a transaction.
      * Throws if user-service does not respond.
      */
-    public void learn(UUID spaceId) {
+    public void importIfMissing(UUID spaceId) {
         if (complete.getIfPresent(spaceId) != null || spaces.isComplete(spaceId)) {
             complete.put(spaceId, true);
             return;
@@ -78,7 +78,7 @@ public class SpaceBackfill {
         if (!spaces.lock(space)) {
             members.add(space.id(), roster);
             delegations.add(space.id(), given);
-            spaces.complete(space.id());
+            spaces.markComplete(space.id());
         }
     }
 

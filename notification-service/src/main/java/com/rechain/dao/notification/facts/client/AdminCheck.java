@@ -40,12 +40,12 @@ public class AdminCheck {
         return switch (users.membership(spaceId, userId)) {
             case Membership.Member member when allowed.test(member.role()) -> Optional.empty();
             case Membership.Member _ -> Optional.of(forbidden);
-            case Membership.NotMember _ -> Optional.of(stranger(spaceId, forbidden, notFound));
+            case Membership.NotMember _ -> Optional.of(nonMemberProblem(spaceId, forbidden, notFound));
             case Membership.Unknown _ -> Optional.of(NotificationProblem.membershipUnknown());
         };
     }
 
-    private Problem stranger(UUID spaceId, Problem forbidden, Problem notFound) {
+    private Problem nonMemberProblem(UUID spaceId, Problem forbidden, Problem notFound) {
         return switch (users.space(spaceId)) {
             case SpaceLookup.Known known when !known.visibility().equals("PRIVATE") -> forbidden;
             case SpaceLookup.Known _, SpaceLookup.NoSuchSpace _ -> notFound;

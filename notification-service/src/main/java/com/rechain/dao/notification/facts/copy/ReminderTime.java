@@ -31,13 +31,13 @@ public final class ReminderTime {
      * end, or the vote could be over before their next summary.
      */
     static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
-        Instant others = of(startedAt, endsAt, announcedAt);
+        Instant regular = of(startedAt, endsAt, announcedAt);
         Instant summaries = endsAt.minus(MAX_BEFORE_END);
         boolean isEarlier =
-                others != null
+                regular != null
                         && summaries.isAfter(announcedAt)
-                        && summaries.plus(MIN_APART).isBefore(others);
-        return isEarlier ? summaries : others;
+                        && summaries.plus(MIN_APART).isBefore(regular);
+        return isEarlier ? summaries : regular;
     }
 
     /** The regular (not daily summary) reminder time; empty unless it is after {@code now}. */

@@ -49,9 +49,9 @@ public class Spaces {
     }
 
     /** Stores a newly founded space as complete: events will supply all of its data. */
-    public void found(SpaceName space) {
+    public void recordFounded(SpaceName space) {
         store(space, 0);
-        complete(space.id());
+        markComplete(space.id());
     }
 
     /** Whether the space needs no backfill: it is new, or its older data has been imported. */
@@ -69,7 +69,7 @@ public class Spaces {
         return isComplete(LOCK, space.id());
     }
 
-    public void complete(UUID id) {
+    public void markComplete(UUID id) {
         primary.call(connection -> Sql.of(COMPLETE).with(id).update(connection));
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class Followers implements Audience {
-    private static final int ASKED_AT_ONCE = 1_000;
+    private static final int LOOKUP_PAGE_SIZE = 1_000;
 
     private final Members members;
     private final VotingServiceApi votes;
@@ -56,19 +56,19 @@ class Followers implements Audience {
         UUID next = after;
         List<UUID> missing;
         do {
-            RecipientPage asked = all(proposal, next, ASKED_AT_ONCE);
+            RecipientPage followers = all(proposal, next, LOOKUP_PAGE_SIZE);
             Set<UUID> found =
                     Set.copyOf(
                             BulkCalls.of(
-                                    asked.ids(),
+                                    followers.ids(),
                                     some ->
                                             votes.missingAmong(
                                                             proposal.id(),
                                                             false,
                                                             new IdsRequest(some))
                                                     .voters()));
-            missing = asked.ids().stream().filter(found::contains).toList();
-            next = asked.next();
+            missing = followers.ids().stream().filter(found::contains).toList();
+            next = followers.next();
         } while (missing.isEmpty() && next != null);
         return page(missing, limit, next);
     }

@@ -53,10 +53,10 @@ public class InvitationCheck {
 
     /** Notifies an account of an invitation, according to the account's preferences. */
     @Transactional
-    public void tell(NotificationEvent invitation, UUID accountId) {
+    public void notifyInvitee(NotificationEvent invitation, UUID accountId) {
         UUID spaceId = Objects.requireNonNull(invitation.spaceId());
         names.renew(spaceId, accountId);
-        notifications.tell(invitation, List.of(accountId));
+        notifications.notifyAccounts(invitation, List.of(accountId));
         ChannelTimings timings =
                 preferences.of(List.of(accountId)).of(accountId, invitation.kind(), spaceId);
         UUID linkId = invitation.linkId();
@@ -92,7 +92,7 @@ public class InvitationCheck {
         return switch (mail.values().containsKey("requestedByReader") ? Timing.AT_ONCE : timing) {
             case AT_ONCE -> Optional.empty();
             case DAILY -> {
-                tell(
+                notifyInvitee(
                         NotificationEvent.ofSpace(
                                         NotificationKind.INVITED, linkId, reader.spaceId())
                                 .by(reader.invitedBy())

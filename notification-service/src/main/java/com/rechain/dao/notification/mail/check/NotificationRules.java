@@ -39,7 +39,7 @@ final class NotificationRules {
             case VOTE_OPENED, VOTE_ENDS_SOON -> canStillVote();
             case DELEGATION ->
                     reader().isMember() && (news.variant() != Variant.GIVEN || isDelegate());
-            case REPLY -> reader().isMember() && facts.comment(news, CommentState::isReadable);
+            case REPLY -> reader().isMember() && facts.commentMatches(news, CommentState::isReadable);
             case MENTION -> reader().isMember() && isMentioned();
             case MODERATION -> isModerationInForce();
             case EXECUTION_FAILED -> isFailureOpen();
@@ -48,7 +48,7 @@ final class NotificationRules {
 
     /** Whether the current text of the comment mentions the reader. */
     boolean isMentioned() {
-        return facts.comment(
+        return facts.commentMatches(
                 news,
                 comment -> comment.isReadable() && comment.mentions().contains(person.handle()));
     }
@@ -85,10 +85,10 @@ final class NotificationRules {
             case MUTED -> reader.isMember() && isMuted();
             case UNMUTED -> reader.isMember() && !isMuted();
             case COMMENT_REPORTED ->
-                    reader.isModerator() && facts.comment(news, CommentState::reported);
-            case COMMENT_HIDDEN -> reader.seesSpace() && facts.comment(news, CommentState::hidden);
+                    reader.isModerator() && facts.commentMatches(news, CommentState::reported);
+            case COMMENT_HIDDEN -> reader.seesSpace() && facts.commentMatches(news, CommentState::hidden);
             case COMMENT_SHOWN ->
-                    reader.seesSpace() && facts.comment(news, CommentState::isReadable);
+                    reader.seesSpace() && facts.commentMatches(news, CommentState::isReadable);
             // These acts of moderation cannot be undone.
             case COMMENT_TAKEN_DOWN, CANCELED, VETOED -> reader.seesSpace();
             case SUCCEEDED,

@@ -41,7 +41,7 @@ public record PresentFacts(
     }
 
     /** Whether the event's comment exists and meets the condition. */
-    boolean comment(NotificationEvent news, Predicate<CommentState> condition) {
+    boolean commentMatches(NotificationEvent news, Predicate<CommentState> condition) {
         CommentState comment = comments.get().get(Objects.requireNonNull(news.commentId()));
         return comment != null && condition.test(comment);
     }

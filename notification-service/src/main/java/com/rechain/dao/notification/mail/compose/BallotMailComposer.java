@@ -36,7 +36,7 @@ class BallotMailComposer implements BatchComposer {
     private final Contacts contacts;
     private final Proposals proposals;
     private final Spaces spaces;
-    private final SpaceTimeZones clocks;
+    private final SpaceTimeZones timeZones;
 
     BallotMailComposer(
             Phrases phrases,
@@ -46,7 +46,7 @@ class BallotMailComposer implements BatchComposer {
             Contacts contacts,
             Proposals proposals,
             Spaces spaces,
-            SpaceTimeZones clocks) {
+            SpaceTimeZones timeZones) {
         this.phrases = phrases;
         this.writer = writer;
         this.buttons = buttons;
@@ -54,7 +54,7 @@ class BallotMailComposer implements BatchComposer {
         this.contacts = contacts;
         this.proposals = proposals;
         this.spaces = spaces;
-        this.clocks = clocks;
+        this.timeZones = timeZones;
     }
 
     /** A proposal, its space's name and time zone, and the paths of ballot links by voter. */
@@ -101,7 +101,7 @@ class BallotMailComposer implements BatchComposer {
         return new Vote(
                 proposal,
                 space == null ? null : space.name(),
-                clocks.timeZones(List.of(spaceId)).get(spaceId),
+                timeZones.timeZones(List.of(spaceId)).get(spaceId),
                 buttons.offersPersonalLinks()
                         ? contacts.ballotLinks(spaceId, proposalId, voters)
                         : Map.of());

@@ -40,13 +40,13 @@ public class MailComposer {
      * batch. If loading fails, the function throws for the mails that need those facts.
      */
     public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
-        Supplier<MailFacts> news =
+        Supplier<MailFacts> mailFacts =
                 BatchLookup.once(() ->
                         facts.read(
                                 mails.stream().filter(ClaimedMail::isAboutNotifications).toList()));
-        Supplier<PresentFacts> now =
+        Supplier<PresentFacts> presentFacts =
                 BatchLookup.once(() ->
-                        present.read(news.get().all(), news.get().proposals(), news.get().links()));
+                        present.read(mailFacts.get().all(), mailFacts.get().proposals(), mailFacts.get().links()));
         Function<ClaimedMail, ComposeOutcome> request = requested.writerOf(mails);
         Map<String, Function<ClaimedMail, ComposeOutcome>> writers = new HashMap<>();
         for (BatchComposer composer : composers) {
@@ -58,7 +58,7 @@ public class MailComposer {
         }
         return mail ->
                 mail.isAboutNotifications()
-                        ? notifications.write(mail, news.get(), now.get())
+                        ? notifications.write(mail, mailFacts.get(), presentFacts.get())
                         : writers.getOrDefault(mail.kind(), request).apply(mail);
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 class MailFactsReader {
     private final Notifications notifications;
     private final Spaces spaces;
-    private final SpaceTimeZones clocks;
+    private final SpaceTimeZones timeZones;
     private final Proposals proposals;
     private final Contacts contacts;
     private final VoteResults results;
@@ -36,13 +36,13 @@ class MailFactsReader {
     MailFactsReader(
             Notifications notifications,
             Spaces spaces,
-            SpaceTimeZones clocks,
+            SpaceTimeZones timeZones,
             Proposals proposals,
             Contacts contacts,
             VoteResults results) {
         this.notifications = notifications;
         this.spaces = spaces;
-        this.clocks = clocks;
+        this.timeZones = timeZones;
         this.proposals = proposals;
         this.contacts = contacts;
         this.results = results;
@@ -65,7 +65,7 @@ class MailFactsReader {
                 spaces.names(ids(all, NotificationEvent::spaceId)),
                 proposals.find(ids(all, NotificationEvent::proposalId)),
                 contacts.of(people),
-                clocks.timeZones(ids(all, NotificationEvent::spaceId)),
+                timeZones.timeZones(ids(all, NotificationEvent::spaceId)),
                 contacts.links(ids(all, NotificationEvent::linkId)),
                 BatchLookup.byId(results::find),
                 BatchLookup.byId(proposalId -> ballotPaths(proposalId, all)));

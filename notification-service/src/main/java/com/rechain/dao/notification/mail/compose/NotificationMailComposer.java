@@ -35,32 +35,32 @@ class NotificationMailComposer {
     private static final int MAX_SUBJECT = 100;
 
     private final Phrases phrases;
-    private final MailItems news;
+    private final MailItems mailItems;
     private final MailRenderer writer;
     private final UnsubscribeLinks unsubscribe;
     private final NotificationCheck check;
 
     NotificationMailComposer(
             Phrases phrases,
-            MailItems news,
+            MailItems mailItems,
             MailRenderer writer,
             UnsubscribeLinks unsubscribe,
             NotificationCheck check) {
         this.phrases = phrases;
-        this.news = news;
+        this.mailItems = mailItems;
         this.writer = writer;
         this.unsubscribe = unsubscribe;
         this.check = check;
     }
 
-    ComposeOutcome write(ClaimedMail mail, MailFacts facts, PresentFacts now) {
+    ComposeOutcome write(ClaimedMail mail, MailFacts facts, PresentFacts presentFacts) {
         Contact reader = facts.person(mail.accountId());
         String address = reader == null ? null : reader.address();
         if (reader == null || address == null) {
             return new ComposeOutcome.Useless("The account has no confirmed address");
         }
         List<Notification> current =
-                check.remaining(facts.in(mail), reader, now).stream()
+                check.remaining(facts.in(mail), reader, presentFacts).stream()
                         .sorted(Comparator.comparingInt(one -> rank(one.news().kind())))
                         .toList();
         if (current.isEmpty()) {
@@ -101,7 +101,7 @@ class NotificationMailComposer {
         String space = onlySpace(current, facts);
         List<Item> items = new ArrayList<>();
         for (Notification one : current.subList(0, Math.min(MAX_ITEMS, current.size()))) {
-            Item item = news.write(one, reader, facts);
+            Item item = mailItems.write(one, reader, facts);
             items.add(
                     space == null
                             ? item.in(one.spaceName(facts.space(one.news().spaceId())))

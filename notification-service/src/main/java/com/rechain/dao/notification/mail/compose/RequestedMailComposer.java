@@ -79,7 +79,7 @@ public class RequestedMailComposer {
     }
 
     /** Whether there are texts for this kind of mail. */
-    public boolean knows(String kind) {
+    public boolean supports(String kind) {
         return phrases.has("mail." + kind + ".title");
     }
 

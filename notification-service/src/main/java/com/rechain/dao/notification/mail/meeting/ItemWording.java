@@ -42,41 +42,41 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
 
     static Map<UUID, ItemWording> ofAll(List<MeetingItem> items) {
         long withText = items.stream().filter(item -> !item.firstText().body().isEmpty()).count();
-        int room = MAX_CHARACTERS / (int) Math.max(1, withText);
+        int maxLength = MAX_CHARACTERS / (int) Math.max(1, withText);
         return items.stream()
                 .collect(
                         Collectors.toMap(
-                                MeetingItem::id, item -> of(item.firstText().body(), room)));
+                                MeetingItem::id, item -> of(item.firstText().body(), maxLength)));
     }
 
     /** Walks the tree without recursion, because quotes can be nested thousands deep. */
-    public static ItemWording of(String markdown, int room) {
+    public static ItemWording of(String markdown, int maxLength) {
         StringBuilder text = new StringBuilder();
         List<String> documents = new ArrayList<>();
-        Deque<Node> left = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));
-        while (!left.isEmpty()) {
-            Node node = left.pop();
+        Deque<Node> pending = new ArrayDeque<>(List.of(MARKDOWN.parse(markdown)));
+        while (!pending.isEmpty()) {
+            Node node = pending.pop();
             text.append(textOf(node));
             if (node instanceof Link link && isUploaded(link.getDestination())) {
                 documents.add(
                         link.getFirstChild() instanceof Text first ? first.getLiteral() : "…");
             } else if (!(node instanceof Image)) {
                 for (Node child = node.getLastChild(); child != null; child = child.getPrevious()) {
-                    left.push(child);
+                    pending.push(child);
                 }
             }
         }
         String whole = text.toString().strip();
-        boolean isCut = whole.codePointCount(0, whole.length()) > room;
-        String shown = isCut ? whole.substring(0, whole.offsetByCodePoints(0, room)) + "…" : whole;
+        boolean isCut = whole.codePointCount(0, whole.length()) > maxLength;
+        String shown = isCut ? whole.substring(0, whole.offsetByCodePoints(0, maxLength)) + "…" : whole;
         return new ItemWording(
                 shown.lines().map(String::strip).filter(line -> !line.isEmpty()).toList(),
                 isCut,
                 documents.stream().distinct().limit(MAX_DOCUMENTS).toList());
     }
 
-    private static boolean isUploaded(String address) {
-        return address.startsWith("/") && !FileReferences.in(address).isEmpty();
+    private static boolean isUploaded(String url) {
+        return url.startsWith("/") && !FileReferences.in(url).isEmpty();
     }
 
     private static String textOf(Node node) {

@@ -33,7 +33,7 @@ public class MeetingFactsReader {
     private final VoteResults results;
     private final Contacts contacts;
     private final Spaces spaces;
-    private final SpaceTimeZones clocks;
+    private final SpaceTimeZones timeZones;
 
     MeetingFactsReader(
             @RestClient MeetingsApi meetings,
@@ -41,13 +41,13 @@ public class MeetingFactsReader {
             VoteResults results,
             Contacts contacts,
             Spaces spaces,
-            SpaceTimeZones clocks) {
+            SpaceTimeZones timeZones) {
         this.meetings = meetings;
         this.ballots = ballots;
         this.results = results;
         this.contacts = contacts;
         this.spaces = spaces;
-        this.clocks = clocks;
+        this.timeZones = timeZones;
     }
 
     public Meeting meeting(UUID id) {
@@ -82,7 +82,7 @@ public class MeetingFactsReader {
     }
 
     private @Nullable String timeZone(Meeting meeting) {
-        String ofSpace = clocks.timeZones(List.of(meeting.spaceId())).get(meeting.spaceId());
+        String ofSpace = timeZones.timeZones(List.of(meeting.spaceId())).get(meeting.spaceId());
         if (ofSpace != null) {
             return ofSpace;
         }

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 @ApplicationScoped
 public class Phrases {
-    private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     // Unicode bidi isolates (UAX #9). They stop a value from reordering the text around it.
     private static final String ISOLATE = "\u2068";
     private static final String END_OF_ISOLATE = "\u2069";
@@ -53,10 +53,10 @@ public class Phrases {
         if (text == null) {
             throw new IllegalArgumentException("No text " + key + " in " + language);
         }
-        return PLACE.matcher(text)
-                .replaceAll(place ->
+        return PLACEHOLDER.matcher(text)
+                .replaceAll(placeholder ->
                         Matcher.quoteReplacement(
-                                isolated(language, values.getOrDefault(place.group(1), ""))));
+                                isolated(language, values.getOrDefault(placeholder.group(1), ""))));
     }
 
     /** The text with this key, which has no placeholders. */

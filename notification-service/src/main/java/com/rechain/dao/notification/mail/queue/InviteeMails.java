@@ -74,7 +74,7 @@ public class InviteeMails {
         }
     }
 
-    public static boolean isOne(ClaimedMail mail) {
+    public static boolean isInviteeMail(ClaimedMail mail) {
         return mail.kind().equals(KIND);
     }
 

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param nextTry null if it is not tried again
  */
 public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullable Instant nextTry) {
-    private static final int LONGEST_REMARK = 300;
+    private static final int MAX_REMARK_LENGTH = 300;
 
     /**
      * Computes the outcome of an attempt. A mail that has failed for too long is given up.
-     * @param othersPass whether the server accepts other mail without throttling. If not, a
+     * @param otherMailIsAccepted whether the server accepts other mail without throttling. If not, a
      * rejection may be due to a sending limit of the SMTP account, and the mail is kept
      */
-    static MailOutcome of(AttemptedMail tried, boolean othersPass, MailConfig config, Instant now) {
+    static MailOutcome of(AttemptedMail tried, boolean otherMailIsAccepted, MailConfig config, Instant now) {
         ClaimedMail mail = tried.mail();
         return switch (tried.result()) {
             case SendResult.Sent _ -> new MailOutcome(mail, "SENT", "", null);
@@ -30,7 +30,7 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
             case SendResult.Paused(String why, boolean _) -> retried(mail, "PAUSED", why, now);
             case SendResult.Postponed(String why) -> retried(mail, "POSTPONED", why, now);
             case SendResult.Delayed(String why) -> delayed(mail, why, true, config, now);
-            case SendResult.Rejected(String why) -> delayed(mail, why, othersPass, config, now);
+            case SendResult.Rejected(String why) -> delayed(mail, why, otherMailIsAccepted, config, now);
         };
     }
 
@@ -39,7 +39,7 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
         ExponentialBackoff pause =
                 new ExponentialBackoff(config.firstPause(), config.longestPause());
         Instant next = now.plus(pause.after(mail.tries()));
-        return mayGiveUp && next.isAfter(mail.giveUpAt()) && hadItsTries(mail, pause, config)
+        return mayGiveUp && next.isAfter(mail.giveUpAt()) && hasExhaustedRetries(mail, pause, config)
                 ? ended(mail, "GIVEN_UP", why)
                 : retried(mail, "DELAYED", why, next);
     }
@@ -59,7 +59,7 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
     }
 
     /** Sums only the backoff between the mail's own attempts, not its time in the queue. */
-    private static boolean hadItsTries(
+    private static boolean hasExhaustedRetries(
             ClaimedMail mail, ExponentialBackoff pause, MailConfig config) {
         Duration tried = Duration.ZERO;
         for (int failures = 1; failures <= mail.tries(); failures++) {
@@ -80,8 +80,8 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
     }
 
     private static String shortened(String text) {
-        return text.codePointCount(0, text.length()) <= LONGEST_REMARK
+        return text.codePointCount(0, text.length()) <= MAX_REMARK_LENGTH
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, LONGEST_REMARK));
+                : text.substring(0, text.offsetByCodePoints(0, MAX_REMARK_LENGTH));
     }
 }

@@ -32,7 +32,7 @@ public class MailQueue {
 
     private final Primary primary;
     private final MailRows rows;
-    private final MailRateLimit gate;
+    private final MailRateLimit rateLimit;
     private final InvitationMailReports reports;
     private final List<MailOutcomeListener> listeners;
     private final MailConfig config;
@@ -45,7 +45,7 @@ public class MailQueue {
     MailQueue(
             Primary primary,
             MailRows rows,
-            MailRateLimit gate,
+            MailRateLimit rateLimit,
             InvitationMailReports reports,
             @All List<MailOutcomeListener> listeners,
             MailConfig config,
@@ -53,7 +53,7 @@ public class MailQueue {
             Clock clock) {
         this.primary = primary;
         this.rows = rows;
-        this.gate = gate;
+        this.rateLimit = rateLimit;
         this.reports = reports;
         this.listeners = listeners;
         this.config = config;
@@ -94,11 +94,11 @@ public class MailQueue {
      * mails, such as sign-in links, come first.
      */
     @Transactional
-    public List<ClaimedMail> claim(int most) {
+    public List<ClaimedMail> claim(int limit) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
         return primary.call(connection -> {
-            List<ClaimedMail> mails = gate.admit(connection, most, now, until);
+            List<ClaimedMail> mails = rateLimit.admit(connection, limit, now, until);
             if (!mails.isEmpty()) {
                 rows.claim(connection, mails.stream().map(ClaimedMail::id).toList(), until);
             }
@@ -126,8 +126,8 @@ public class MailQueue {
         Instant now = clock.instant();
         primary.transact(
                         connection -> {
-                            MailRateLimit.Verdict verdict = gate.judge(connection, tried, now);
-                            boolean othersPass = othersPass(connection, verdict.tried(), now);
+                            MailRateLimit.Verdict verdict = rateLimit.applyResults(connection, tried, now);
+                            boolean othersPass = isOtherMailAccepted(connection, verdict.tried(), now);
                             List<MailOutcome> outcomes =
                                     verdict.tried().stream()
                                             .map(one ->
@@ -145,7 +145,7 @@ public class MailQueue {
     }
 
     /** Whether the server accepts other mail. False unless a rejected mail is overdue. */
-    private boolean othersPass(Connection connection, List<AttemptedMail> tried, Instant now)
+    private boolean isOtherMailAccepted(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         return tried.stream()
                         .anyMatch(one ->
@@ -179,17 +179,17 @@ public class MailQueue {
     }
 
     MailQueueView state() {
-        MailRows.Waiting now = primary.call(rows::waiting);
+        MailRows.Waiting backlog = primary.call(rows::waiting);
         return new MailQueueView(
-                now.number(), now.oldest(), now.number() > 0 && primary.call(gate::isPaused));
+                backlog.number(), backlog.oldest(), backlog.number() > 0 && primary.call(rateLimit::isPaused));
     }
 
     @Scheduled(every = "15s")
     void measure() {
-        MailQueueView now = state();
-        waiting.set(now.waiting());
-        paused.set(now.paused() ? 1 : 0);
-        Instant oldest = now.oldestAt();
+        MailQueueView state = state();
+        waiting.set(state.waiting());
+        paused.set(state.paused() ? 1 : 0);
+        Instant oldest = state.oldestAt();
         oldestAgeSeconds.set(
                 oldest == null ? 0 : Duration.between(oldest, clock.instant()).toSeconds());
     }

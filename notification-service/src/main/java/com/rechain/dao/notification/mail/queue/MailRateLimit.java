@@ -46,16 +46,16 @@ class MailRateLimit {
     }
 
     /** Locks as many due mails as may be sent now, up to the given maximum. */
-    List<ClaimedMail> admit(Connection connection, int most, Instant now, Instant until)
+    List<ClaimedMail> admit(Connection connection, int limit, Instant now, Instant until)
             throws SQLException {
         int rate = config.perMinute();
         if (!config.enabled() || (rate == 0 && !isPaused(connection))) {
             sawPause = false;
-            return rows.due(connection, now, most, until);
+            return rows.due(connection, now, limit, until);
         }
         SendingState state = read(connection, LOCK);
         sawPause = state.isPaused();
-        int allowed = (int) Math.min(most, state.allowed(rate, now));
+        int allowed = (int) Math.min(limit, state.allowed(rate, now));
         if (allowed == 0) {
             return List.of();
         }
@@ -74,7 +74,7 @@ class MailRateLimit {
     }
 
     /** Starts, extends or ends the pause according to these results. */
-    Verdict judge(Connection connection, List<AttemptedMail> tried, Instant now)
+    Verdict applyResults(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         if (!sawPause
                 && tried.stream().noneMatch(one -> one.result() instanceof SendResult.Paused)) {

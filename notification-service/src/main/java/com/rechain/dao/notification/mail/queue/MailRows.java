@@ -156,13 +156,13 @@ class MailRows {
                     end.setString(2, outcome.remark());
                     Columns.set(end, 3, now);
                     end.setString(4, NO_DETAILS);
-                    lease(end, 5, outcome.mail());
+                    addToBatch(end, 5, outcome.mail());
                 } else {
                     Columns.set(delay, 1, next);
                     delay.setString(2, outcome.remark());
                     delay.setInt(3, outcome.mail().tries() - (outcome.countsAsTry() ? 0 : 1));
                     delay.setBoolean(4, outcome.mail().causedPause() || outcome.pausesQueue());
-                    lease(delay, 5, outcome.mail());
+                    addToBatch(delay, 5, outcome.mail());
                 }
             }
             end.executeBatch();
@@ -170,7 +170,7 @@ class MailRows {
         }
     }
 
-    private static void lease(PreparedStatement change, int index, ClaimedMail mail)
+    private static void addToBatch(PreparedStatement change, int index, ClaimedMail mail)
             throws SQLException {
         Columns.set(change, index, mail.id());
         Columns.set(change, index + 1, mail.claimedUntil());

@@ -87,7 +87,7 @@ public class NotificationMails {
             List<NewMail> added = new ArrayList<>();
             mails.forEach((account, mail) -> added.add(new NewMail(mail, account)));
             rows.add(connection, added, now.plus(config.giveUpAfter()), now);
-            put(connection, due, mails);
+            assignToMails(connection, due, mails);
             return mails.size();
         });
     }
@@ -106,7 +106,7 @@ public class NotificationMails {
         return complete.isEmpty() ? due : complete;
     }
 
-    private static void put(Connection connection, List<Due> due, Map<UUID, UUID> mails)
+    private static void assignToMails(Connection connection, List<Due> due, Map<UUID, UUID> mails)
             throws SQLException {
         for (int from = 0; from < due.size(); from += ASSIGNED_AT_ONCE) {
             List<Due> some = due.subList(from, Math.min(due.size(), from + ASSIGNED_AT_ONCE));

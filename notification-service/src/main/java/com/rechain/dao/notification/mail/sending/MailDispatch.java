@@ -53,7 +53,7 @@ class MailDispatch {
     private final Clock clock;
     private final Semaphore connections;
     private final int batch;
-    private final Turns writing =
+    private final Turns composeLimit =
             new Turns(
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
                     Duration.ofSeconds(1));
@@ -85,35 +85,35 @@ class MailDispatch {
         BlockingQueue<AttemptedMail> results = new LinkedBlockingQueue<>();
         long nextClaim = System.nanoTime();
         boolean warned = false;
-        int open = 0;
+        int inFlight = 0;
         try (ExecutorService threads = Executors.newCachedThreadPool(THREADS)) {
             do {
-                if (open <= batch / 2 && System.nanoTime() - nextClaim >= 0) {
+                if (inFlight <= batch / 2 && System.nanoTime() - nextClaim >= 0) {
                     int pausesBefore = pauses.get();
-                    List<ClaimedMail> mails = claim.apply(batch - open);
+                    List<ClaimedMail> mails = claim.apply(batch - inFlight);
                     Function<ClaimedMail, ComposeOutcome> writer = composer.writerOf(mails);
                     mails.forEach(mail ->
-                            threads.execute(() -> results.add(tried(mail, writer, pausesBefore))));
-                    open += mails.size();
+                            threads.execute(() -> results.add(composeAndSend(mail, writer, pausesBefore))));
+                    inFlight += mails.size();
                     if (mails.isEmpty()) {
                         nextClaim = System.nanoTime() + config.every().toNanos();
                     }
                 }
-                List<AttemptedMail> tried = open > 0 ? next(results) : List.of();
+                List<AttemptedMail> tried = inFlight > 0 ? awaitResults(results) : List.of();
                 if (!tried.isEmpty()) {
                     // Warns only once, because an outage of another service delays all mails.
                     warned = warned || warnOfFailure(tried);
                     store(tried);
-                    open -= tried.size();
+                    inFlight -= tried.size();
                 }
-            } while (open > 0 || System.nanoTime() - nextClaim >= 0);
+            } while (inFlight > 0 || System.nanoTime() - nextClaim >= 0);
         }
     }
 
-    private AttemptedMail tried(
+    private AttemptedMail composeAndSend(
             ClaimedMail mail, Function<ClaimedMail, ComposeOutcome> writer, int pausesBefore) {
         try {
-            return switch (writing.take(() -> writer.apply(mail))) {
+            return switch (composeLimit.runLimited(() -> writer.apply(mail))) {
                 case ComposeOutcome.Ready(RenderedMail rendered) ->
                         send(mail, rendered, pausesBefore);
                 case ComposeOutcome.Useless(String why) ->
@@ -143,7 +143,7 @@ class MailDispatch {
     }
 
     /** The finished attempts. Waits for the first one until it is time to claim again. */
-    private List<AttemptedMail> next(BlockingQueue<AttemptedMail> results)
+    private List<AttemptedMail> awaitResults(BlockingQueue<AttemptedMail> results)
             throws InterruptedException {
         List<AttemptedMail> tried = new ArrayList<>();
         AttemptedMail first = results.poll(config.every().toMillis(), TimeUnit.MILLISECONDS);

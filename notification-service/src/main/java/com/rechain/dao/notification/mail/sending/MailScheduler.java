@@ -83,16 +83,16 @@ public class MailScheduler {
     }
 
     /** Claims due mails. Returns none during shutdown, or if the database is down. */
-    private List<ClaimedMail> claim(int most) {
+    private List<ClaimedMail> claim(int limit) {
         try {
             pace.awaitReplica();
             List<ClaimedMail> mails =
-                    work.isStopping() || !queue.hasDue() ? List.of() : queue.claim(most);
+                    work.isStopping() || !queue.hasDue() ? List.of() : queue.claim(limit);
             return mails.isEmpty()
                             && !work.isStopping()
                             && notifications.hasDue()
                             && notifications.collect() > 0
-                    ? queue.claim(most)
+                    ? queue.claim(limit)
                     : mails;
         } catch (RuntimeException e) {
             RetryLog.failedTo("look for due mails", LOG, e);

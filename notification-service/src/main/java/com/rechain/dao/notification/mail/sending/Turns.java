@@ -11,28 +11,28 @@ import java.util.function.Supplier;
  * another service.
  */
 final class Turns {
-    private final Semaphore free;
-    private final Duration patience;
+    private final Semaphore permits;
+    private final Duration maxWait;
 
-    Turns(int atOnce, Duration patience) {
-        this.free = new Semaphore(atOnce, true);
-        this.patience = patience;
+    Turns(int maxConcurrent, Duration maxWait) {
+        this.permits = new Semaphore(maxConcurrent, true);
+        this.maxWait = maxWait;
     }
 
-    <T> T take(Supplier<T> work) {
+    <T> T runLimited(Supplier<T> work) {
         boolean hasTurn = awaitTurn();
         try {
             return work.get();
         } finally {
             if (hasTurn) {
-                free.release();
+                permits.release();
             }
         }
     }
 
     private boolean awaitTurn() {
         try {
-            return free.tryAcquire(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 class AccessTokens {
     private static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
     private static final int LARGEST_RESPONSE = 64 * 1024;
-    private static final long SECONDS_IF_NOT_TOLD = 300;
-    private static final long MOST_SECONDS = Duration.ofDays(1).toSeconds();
+    private static final long DEFAULT_LIFETIME_SECONDS = 300;
+    private static final long MAX_LIFETIME_SECONDS = Duration.ofDays(1).toSeconds();
 
     /** The argument of AUTH XOAUTH2, which begins with "user=" in Base64. */
     private static final Pattern ENCODED_TOKEN = Pattern.compile("dXNlcj[\\w+/=]+");
@@ -54,7 +54,7 @@ class AccessTokens {
         return SmtpOAuthCheck.isWanted(config);
     }
 
-    synchronized boolean hasOne() {
+    synchronized boolean hasValidToken() {
         return clock.instant().isBefore(renewAt);
     }
 
@@ -63,11 +63,11 @@ class AccessTokens {
      * @throws IOException with the provider's message; filter it with {@link #withoutSecrets}
      */
     synchronized String current() throws IOException {
-        if (!hasOne()) {
-            Instant asked = clock.instant();
-            JsonNode granted = grant(ask());
-            long seconds = granted.path("expires_in").asLong(SECONDS_IF_NOT_TOLD);
-            renewAt = asked.plusSeconds(Math.clamp(seconds, 0, MOST_SECONDS) * 9 / 10);
+        if (!hasValidToken()) {
+            Instant requestedAt = clock.instant();
+            JsonNode granted = grant(requestToken());
+            long seconds = granted.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS);
+            renewAt = requestedAt.plusSeconds(Math.clamp(seconds, 0, MAX_LIFETIME_SECONDS) * 9 / 10);
             token = granted.path("access_token").asText();
             String next = granted.path("refresh_token").asText("");
             if (!refreshToken.isEmpty() && !next.isEmpty()) {
@@ -77,7 +77,7 @@ class AccessTokens {
         return token;
     }
 
-    synchronized void forget() {
+    synchronized void invalidate() {
         renewAt = Instant.MIN;
     }
 
@@ -92,7 +92,7 @@ class AccessTokens {
         return text;
     }
 
-    private HttpResponse<String> ask() throws IOException {
+    private HttpResponse<String> requestToken() throws IOException {
         HttpRequest request = request();
         // A token is needed only about once an hour, so the HTTP client is not kept.
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

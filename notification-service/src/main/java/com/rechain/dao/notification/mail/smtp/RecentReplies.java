@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * which suggests a problem of the SMTP account. Each instance counts separately. Thread-safe.
  */
 final class RecentReplies {
-    private static final int SEVERAL = 3;
+    private static final int MAX_REJECTIONS_IN_A_ROW = 3;
 
     private final Set<String> rejected = new HashSet<>();
     private String kind = "";
@@ -23,7 +23,7 @@ final class RecentReplies {
         return Optional.ofNullable(lastAccepted);
     }
 
-    synchronized SendResult accepted(MailAddress to) {
+    synchronized SendResult recordAccepted(MailAddress to) {
         rejected.clear();
         if (!to.needsUtf8()) {
             lastAccepted = to;
@@ -31,7 +31,7 @@ final class RecentReplies {
         return new SendResult.Sent();
     }
 
-    synchronized SendResult failed(MailAddress to, SmtpFailure failure) {
+    synchronized SendResult recordFailure(MailAddress to, SmtpFailure failure) {
         SendResult result = failure.result();
         if (failure.onlyThisRecipient() || !(result instanceof SendResult.Rejected(String why))) {
             return result;
@@ -40,11 +40,11 @@ final class RecentReplies {
             kind = failure.kind();
             rejected.clear();
         }
-        if (rejected.size() < SEVERAL) {
+        if (rejected.size() < MAX_REJECTIONS_IN_A_ROW) {
             rejected.add(to.text());
         }
         boolean goodOneToo = failure.step() == Step.RECIPIENT && lastAccepted != null;
-        return rejected.size() < SEVERAL
+        return rejected.size() < MAX_REJECTIONS_IN_A_ROW
                 ? result
                 : new SendResult.Paused(
                         "Several recipients in a row were rejected alike. " + why, !goodOneToo);

@@ -45,7 +45,7 @@ class SmtpClient implements AutoCloseable {
 
     SendResult send(MimeMail mail, SendListener listener) {
         Idle idle = newestFirst.pollFirst();
-        boolean mayBeStale = idle != null || tokens.hasOne();
+        boolean mayBeStale = idle != null || tokens.hasValidToken();
         Optional<SmtpFailure> failure =
                 sendOver(idle == null ? newConnection() : idle.connection(), mail, listener);
         // Retry on a new connection: many servers limit the mails per connection, and an OAuth
@@ -58,8 +58,8 @@ class SmtpClient implements AutoCloseable {
         if (failure.filter(one -> one.result() instanceof SendResult.Refused).isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }
-        return failure.map(one -> replies.failed(mail.to(), one))
-                .orElseGet(() -> replies.accepted(mail.to()));
+        return failure.map(one -> replies.recordFailure(mail.to(), one))
+                .orElseGet(() -> replies.recordAccepted(mail.to()));
     }
 
     @PreDestroy
@@ -80,7 +80,7 @@ class SmtpClient implements AutoCloseable {
             MailAddress good = replies.goodRecipient().orElse(mail.from());
             Optional<SmtpFailure> failure = connection.send(mail, good, listener);
             if (failure.filter(SmtpFailure::refusesSignIn).isPresent()) {
-                tokens.forget();
+                tokens.invalidate();
             }
             reusable = failure.isEmpty();
             return failure;

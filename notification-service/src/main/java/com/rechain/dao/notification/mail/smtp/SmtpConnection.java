@@ -89,7 +89,7 @@ final class SmtpConnection extends SMTPTransport {
         String text = tokens.withoutSecrets(refusal != null ? refusal : causeOf(cause));
         SmtpFailure failure = new SmtpFailure(step, replied, text, false);
         return step == Step.RECIPIENT && failure.result() instanceof SendResult.Rejected
-                ? new SmtpFailure(step, replied, text, cannotSpell(to) || wouldAccept(good))
+                ? new SmtpFailure(step, replied, text, lacksUtf8For(to) || wouldAccept(good))
                 : failure;
     }
 
@@ -115,13 +115,13 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Without SMTPUTF8, a server may damage the address instead of refusing it. */
     private void requireUtf8For(MailAddress address, String code) throws MessagingException {
-        if (cannotSpell(address)) {
+        if (lacksUtf8For(address)) {
             refusal = code + " The local part is not ASCII, and the server does not offer SMTPUTF8";
             throw new MessagingException(refusal);
         }
     }
 
-    private boolean cannotSpell(MailAddress address) {
+    private boolean lacksUtf8For(MailAddress address) {
         return address.needsUtf8() && !supportsExtension("SMTPUTF8");
     }
 

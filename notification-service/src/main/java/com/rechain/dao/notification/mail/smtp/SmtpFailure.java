@@ -52,7 +52,7 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
                             + "|unroute?able address|invalid rcpt to address)");
 
     /** Words that suggest a temporary limit, which may affect only some recipients. */
-    private static final Pattern MAY_PASS =
+    private static final Pattern TEMPORARY =
             anyOf("\\b(later|limit|quota|exceed|too many|temporar)");
 
     /** The parts of an SMTP session, in their order. */
@@ -99,7 +99,7 @@ record SmtpFailure(Step step, boolean replied, String text, boolean onlyThisReci
         if (!replied) {
             return new SendResult.Delayed(why);
         }
-        return onlyThisRecipient && says(NO_SUCH_MAILBOX, reply) && !says(MAY_PASS, reply)
+        return onlyThisRecipient && says(NO_SUCH_MAILBOX, reply) && !says(TEMPORARY, reply)
                 ? new SendResult.Refused(why)
                 : new SendResult.Rejected(why);
     }

@@ -35,7 +35,7 @@ class SmtpOAuthCheck implements ProductionCheck {
     }
 
     static Optional<String> mistake(SmtpOAuthConfig config) {
-        if (config.tokenUrl().filter(SmtpOAuthCheck::keepsSecrets).isEmpty()) {
+        if (config.tokenUrl().filter(SmtpOAuthCheck::isSecureUrl).isEmpty()) {
             return Optional.of(
                     "DAO_SMTP_OAUTH_TOKEN_URL must be the https:// address where the mail provider issues tokens");
         }
@@ -48,7 +48,7 @@ class SmtpOAuthCheck implements ProductionCheck {
                 : Optional.empty();
     }
 
-    private static boolean keepsSecrets(String url) {
+    private static boolean isSecureUrl(String url) {
         try {
             URI uri = new URI(url);
             return uri.getHost() != null

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class UnsubscribeLinks {
-    private static final int SIGNATURE = 16;
+    private static final int SIGNATURE_BYTES = 16;
     private static final String SEPARATOR = " ";
-    private static final String ADDRESS = "@";
+    private static final String NO_ACCOUNT_PREFIX = "@";
     private static final String SEVERAL_KINDS = "*";
 
     private final String publicUrl;
@@ -53,12 +53,12 @@ public class UnsubscribeLinks {
         String content =
                 String.join(
                         SEPARATOR,
-                        (subscription.hasAccount() ? "" : ADDRESS) + subscription.readerId(),
+                        (subscription.hasAccount() ? "" : NO_ACCOUNT_PREFIX) + subscription.readerId(),
                         kind == null ? SEVERAL_KINDS : kind.name(),
                         subscription.language().name());
         byte[] text = content.getBytes(UTF_8);
-        byte[] signed = Arrays.copyOf(signature(text), SIGNATURE + text.length);
-        System.arraycopy(text, 0, signed, SIGNATURE, text.length);
+        byte[] signed = Arrays.copyOf(signature(text), SIGNATURE_BYTES + text.length);
+        System.arraycopy(text, 0, signed, SIGNATURE_BYTES, text.length);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
     }
 
@@ -70,11 +70,11 @@ public class UnsubscribeLinks {
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
-        if (signed.length <= SIGNATURE) {
+        if (signed.length <= SIGNATURE_BYTES) {
             return Optional.empty();
         }
-        byte[] text = Arrays.copyOfRange(signed, SIGNATURE, signed.length);
-        byte[] signature = Arrays.copyOf(signed, SIGNATURE);
+        byte[] text = Arrays.copyOfRange(signed, SIGNATURE_BYTES, signed.length);
+        byte[] signature = Arrays.copyOf(signed, SIGNATURE_BYTES);
         return MessageDigest.isEqual(signature, signature(text))
                 ? Optional.of(subscription(new String(text, UTF_8)))
                 : Optional.empty();
@@ -83,8 +83,8 @@ public class UnsubscribeLinks {
     private static Subscription subscription(String content) {
         String[] parts = content.split(SEPARATOR, -1);
         return new Subscription(
-                UUID.fromString(parts[0].replace(ADDRESS, "")),
-                !parts[0].startsWith(ADDRESS),
+                UUID.fromString(parts[0].replace(NO_ACCOUNT_PREFIX, "")),
+                !parts[0].startsWith(NO_ACCOUNT_PREFIX),
                 kind(parts[1]),
                 Language.valueOf(parts[2]));
     }
@@ -94,6 +94,6 @@ public class UnsubscribeLinks {
     }
 
     private byte[] signature(byte[] text) {
-        return Arrays.copyOf(Digests.hmacSha256(key, text), SIGNATURE);
+        return Arrays.copyOf(Digests.hmacSha256(key, text), SIGNATURE_BYTES);
     }
 }

@@ -62,7 +62,7 @@ public class NotificationReads {
     }
 
     private List<NotificationView> views(List<NotificationRows.Shown> rows) {
-        Map<UUID, SpaceName> asked =
+        Map<UUID, SpaceName> fetchedSpaces =
                 spaces.names(
                         rows.stream()
                                 .filter(row -> row.spaceName() == null)
@@ -71,7 +71,7 @@ public class NotificationReads {
                                 .collect(Collectors.toSet()));
         return rows.stream()
                 .map(row ->
-                        NotificationView.of(row, asked.get(row.notification().news().spaceId())))
+                        NotificationView.of(row, fetchedSpaces.get(row.notification().news().spaceId())))
                 .toList();
     }
 }

@@ -66,7 +66,7 @@ final class NotificationRows {
                 mail_at = IF(mail_id IS NULL AND (mail_at IS NULL OR mail_at > ?), ?, mail_at)
             WHERE account_id = ? AND kind = ? AND subject_id = ?\
             """;
-    private static final String TOLD =
+    private static final String ALREADY_NOTIFIED =
             "SELECT account_id FROM notification WHERE kind = ? AND subject_id = ? AND account_id IN ";
 
     /** A marker in {@code shown_at} and {@code mail_at}: wait for the next daily summary. */
@@ -170,7 +170,7 @@ final class NotificationRows {
     }
 
     /** Releases the notifications that wait for these people's daily summaries. */
-    static void endWaiting(Connection connection, Collection<UUID> accountIds, Instant now)
+    static void releaseSummaries(Connection connection, Collection<UUID> accountIds, Instant now)
             throws SQLException {
         for (String sql : List.of(SHOW_WAITING, MAIL_WAITING)) {
             Sql.of(sql)
@@ -203,14 +203,14 @@ final class NotificationRows {
                 .list(connection, NotificationRows::notification);
     }
 
-    static Set<UUID> told(
+    static Set<UUID> alreadyNotified(
             Connection connection,
             Collection<UUID> accountIds,
             NotificationKind kind,
             UUID subjectId)
             throws SQLException {
         return new HashSet<>(
-                Sql.of(TOLD)
+                Sql.of(ALREADY_NOTIFIED)
                         .with(kind, subjectId)
                         .add(Sql.marks(accountIds.size()), accountIds.toArray())
                         .ids(connection));

@@ -40,16 +40,16 @@ public record NotificationView(
                 boolean voteOver) {
 
     /** Builds the view. The second argument is the space, if the row lacks its name. */
-    static NotificationView of(NotificationRows.Shown row, @Nullable SpaceName asked) {
+    static NotificationView of(NotificationRows.Shown row, @Nullable SpaceName fetchedSpace) {
         Notification notification = row.notification();
         NotificationEvent news = notification.news();
-        String present = asked == null ? row.spaceName() : asked.name();
+        String currentName = fetchedSpace == null ? row.spaceName() : fetchedSpace.name();
         return new NotificationView(
                 notification.id(),
                 news.kind(),
                 news.variant(),
                 news.spaceId(),
-                notification.knownSpaceName() == null ? present : notification.knownSpaceName(),
+                notification.knownSpaceName() == null ? currentName : notification.knownSpaceName(),
                 news.proposalId(),
                 row.title(),
                 row.endsAt(),

@@ -51,7 +51,7 @@ public class Notifications {
      * transaction. Skips the actor, and people who were already notified of this subject.
      */
     @Transactional(Transactional.TxType.MANDATORY)
-    public void tell(NotificationEvent news, Collection<UUID> accountIds) {
+    public void notifyAccounts(NotificationEvent news, Collection<UUID> accountIds) {
         Instant now = clock.instant();
         Map<UUID, ChannelTimings> timings = preferences.of(accountIds, news.kind(), news.spaceId());
         List<NewRow> rows = new ArrayList<>();
@@ -64,45 +64,45 @@ public class Notifications {
                 .filter(row -> row.shownAt() != null || row.mailAt() != null)
                 .forEach(rows::add);
         if (!rows.isEmpty()) {
-            summaries.await(
+            summaries.markWaiting(
                     rows.stream().filter(NewRow::waitsForSummary).map(NewRow::accountId).toList());
-            int told =
+            int inserted =
                     primary.call(connection -> NotificationRows.add(connection, news, rows, now));
-            metrics.counter("dao.notifications", "kind", news.kind().name()).increment(told);
+            metrics.counter("dao.notifications", "kind", news.kind().name()).increment(inserted);
         }
     }
 
     /**
-     * Like {@link #tell}, but people who already have a notification of the kind {@code other}
+     * Like {@link #notifyAccounts}, but people who already have a notification of the kind {@code other}
      * about this subject get no second one. Theirs is delivered at the earlier of the two preferred
      * times.
      */
     @Transactional(Transactional.TxType.MANDATORY)
-    public void tellOrAdvance(
+    public void notifyOrAdvance(
             NotificationEvent news, Collection<UUID> accountIds, NotificationKind other) {
         if (accountIds.isEmpty()) {
             return;
         }
-        Set<UUID> told =
+        Set<UUID> alreadyNotified =
                 primary.call(connection ->
-                        NotificationRows.told(connection, accountIds, other, news.subjectId()));
+                        NotificationRows.alreadyNotified(connection, accountIds, other, news.subjectId()));
         preferences
-                .of(told, news.kind(), news.spaceId())
+                .of(alreadyNotified, news.kind(), news.spaceId())
                 .forEach((account, timings) -> {
                     NewRow row = row(account, timings, clock.instant());
-                    summaries.await(row.waitsForSummary() ? List.of(account) : List.of());
+                    summaries.markWaiting(row.waitsForSummary() ? List.of(account) : List.of());
                     primary.call(connection ->
                             NotificationRows.advance(connection, row, other, news.subjectId()));
                 });
-        tell(news, accountIds.stream().filter(account -> !told.contains(account)).toList());
+        notifyAccounts(news, accountIds.stream().filter(account -> !alreadyNotified.contains(account)).toList());
     }
 
     private static NewRow row(UUID account, ChannelTimings timings, Instant now) {
         return new NewRow(
-                account, Ids.next(), toldAt(timings.app(), now), toldAt(timings.mail(), now));
+                account, Ids.next(), deliveryTime(timings.app(), now), deliveryTime(timings.mail(), now));
     }
 
-    private static @Nullable Instant toldAt(Timing timing, Instant now) {
+    private static @Nullable Instant deliveryTime(Timing timing, Instant now) {
         return switch (timing) {
             case AT_ONCE -> now;
             case DAILY -> NotificationRows.NEXT_SUMMARY;
@@ -115,12 +115,12 @@ public class Notifications {
      * people.
      */
     @Transactional
-    public int tellSummaries() {
+    public int releaseDueSummaries() {
         List<UUID> people = summaries.takeDue(SUMMARIES_AT_ONCE);
         if (!people.isEmpty()) {
             Instant now = clock.instant();
             primary.call(connection -> {
-                NotificationRows.endWaiting(connection, people, now);
+                NotificationRows.releaseSummaries(connection, people, now);
                 return people;
             });
         }

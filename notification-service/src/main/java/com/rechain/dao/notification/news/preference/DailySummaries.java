@@ -58,7 +58,7 @@ public class DailySummaries {
      * before storing the notifications, so that no summary is released in between.
      */
     @Transactional(Transactional.TxType.MANDATORY)
-    public void await(Collection<UUID> accountIds) {
+    public void markWaiting(Collection<UUID> accountIds) {
         if (accountIds.isEmpty()) {
             return;
         }

@@ -87,7 +87,7 @@ public class Preferences {
 
     private PreferencesView view(long version, List<Preference> chosen, @Nullable Integer hour) {
         return new PreferencesView(
-                version, complete(chosen), hour == null ? config.summaryHour() : hour);
+                version, withDefaults(chosen), hour == null ? config.summaryHour() : hour);
     }
 
     /** Turns off mails of these kinds in all spaces. The app still shows the notifications. */
@@ -96,7 +96,7 @@ public class Preferences {
         primary.call(connection -> {
             Head head = PreferenceRows.lock(connection, accountId);
             List<Preference> preferences =
-                    complete(PreferenceRows.of(connection, accountId)).stream()
+                    withDefaults(PreferenceRows.of(connection, accountId)).stream()
                             .map(preference ->
                                     kinds.contains(preference.kind())
                                             ? withoutMail(preference)
@@ -112,7 +112,7 @@ public class Preferences {
                 preference.kind(), preference.spaceId(), preference.app(), Timing.NEVER);
     }
 
-    private static List<Preference> complete(List<Preference> chosen) {
+    private static List<Preference> withDefaults(List<Preference> chosen) {
         Set<NotificationKind> missing = EnumSet.allOf(NotificationKind.class);
         chosen.stream()
                 .filter(preference -> preference.spaceId() == null)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Schedules the daily summaries of people who have notifications waiting. */
 @ApplicationScoped
 public class SummaryPlanner {
-    private static final int AT_ONCE = 1_000;
+    private static final int BATCH_SIZE = 1_000;
 
     private final DailySummaries summaries;
     private final Contacts contacts;
@@ -35,7 +35,7 @@ public class SummaryPlanner {
      * user-service does not respond.
      */
     public int plan() {
-        List<Waiting> waiting = summaries.unplanned(AT_ONCE);
+        List<Waiting> waiting = summaries.unplanned(BATCH_SIZE);
         Map<UUID, Contact> people = contacts.of(waiting.stream().map(Waiting::accountId).toList());
         // One update per instant: most people share a few time zones and hours.
         Map<Instant, List<UUID>> byTime =

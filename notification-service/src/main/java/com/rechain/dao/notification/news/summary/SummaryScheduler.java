@@ -29,7 +29,7 @@ public class SummaryScheduler {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void tick() {
         if (isDue.getAsBoolean()) {
-            work.drain(() -> notifications.tellSummaries() > 0);
+            work.drain(() -> notifications.releaseDueSummaries() > 0);
             work.drain(() -> planner.plan() > 0);
         }
     }

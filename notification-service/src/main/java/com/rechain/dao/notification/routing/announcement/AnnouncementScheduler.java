@@ -34,7 +34,7 @@ public class AnnouncementScheduler {
             work.drain(() -> reminders.announceDue() > 0);
         }
         if (remind || hasAnnouncements.getAsBoolean()) {
-            work.drain(announcer::tellSome);
+            work.drain(announcer::deliverDue);
         }
     }
 }

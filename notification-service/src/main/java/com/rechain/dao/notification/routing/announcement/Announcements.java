@@ -124,37 +124,37 @@ public class Announcements {
      * lost
      */
     @Transactional
-    Optional<Announcement> tell(Announcement announcement, RecipientPage page) {
+    Optional<Announcement> notifyPage(Announcement announcement, RecipientPage page) {
         Instant until = leaseEnd(clock.instant());
         UUID next = page.next();
-        int held = next == null ? remove(announcement) : advance(announcement, next, until);
-        if (held == 0) {
+        int changedRows = next == null ? remove(announcement) : advance(announcement, next, until);
+        if (changedRows == 0) {
             return Optional.empty();
         }
-        tellPeople(announcement, page.ids());
-        tellInvitees(announcement, page.invitees().values());
+        notifyMembers(announcement, page.ids());
+        notifyInvitees(announcement, page.invitees().values());
         return next == null ? Optional.empty() : Optional.of(announcement.continued(next, until));
     }
 
-    private void tellInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
+    private void notifyInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
         inviteeMails.add(announcement.news(), invitees);
         // An invitee who joined after the vote closed is not listed as a voter, so notify here.
         List<UUID> joined =
                 invitees.stream().flatMap(one -> Stream.ofNullable(one.memberId())).toList();
         if (announcement.news().kind() == NotificationKind.RESULT && !joined.isEmpty()) {
-            tellPeople(announcement, joined);
+            notifyMembers(announcement, joined);
         }
     }
 
-    private void tellPeople(Announcement announcement, List<UUID> people) {
+    private void notifyMembers(Announcement announcement, List<UUID> people) {
         NotificationEvent news = announcement.news();
         if (news.kind() == NotificationKind.MENTION) {
             // One notification per comment, even if the comment is also a reply or is edited.
             NotificationEvent once = news.about(Objects.requireNonNull(news.commentId()));
-            notifications.tellOrAdvance(once, people, NotificationKind.REPLY);
+            notifications.notifyOrAdvance(once, people, NotificationKind.REPLY);
         } else {
             // A frozen electorate still includes people who have left the space since.
-            notifications.tell(news, members.withoutDeparted(announcement.spaceId(), people));
+            notifications.notifyAccounts(news, members.withoutDeparted(announcement.spaceId(), people));
         }
     }
 

@@ -27,7 +27,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class Announcer {
-    private static final int AT_ONCE = 8;
+    private static final int BATCH_SIZE = 8;
 
     private final Announcements announcements;
     private final Proposals proposals;
@@ -67,33 +67,33 @@ public class Announcer {
      * Delivers the oldest announcements. Returns whether more may be due. If another service does
      * not respond, the announcement is continued when its lease has ended.
      */
-    public boolean tellSome() {
-        List<Announcement> due = announcements.due(AT_ONCE);
+    public boolean deliverDue() {
+        List<Announcement> due = announcements.due(BATCH_SIZE);
         for (Announcement announcement : due) {
             Optional<Announcement> next = announcements.lease(announcement);
             while (next.isPresent()) {
-                next = tellPage(next.get());
+                next = deliverPage(next.get());
                 next.ifPresent(_ -> pace.awaitReplica());
             }
         }
-        return due.size() == AT_ONCE;
+        return due.size() == BATCH_SIZE;
     }
 
-    private Optional<Announcement> tellPage(Announcement announcement) {
+    private Optional<Announcement> deliverPage(Announcement announcement) {
         Optional<KnownProposal> proposal =
                 proposals
                         .find(announcement.proposalId())
-                        .filter(known -> isNews(announcement.news().kind(), known));
+                        .filter(known -> stillApplies(announcement.news().kind(), known));
         if (proposal.isEmpty()) {
             announcements.drop(announcement);
             return Optional.empty();
         }
         // Import the space first, so that members who left before the installation are skipped.
-        spaces.learn(announcement.spaceId());
-        return announcements.tell(announcement, people(announcement, proposal.get()));
+        spaces.importIfMissing(announcement.spaceId());
+        return announcements.notifyPage(announcement, people(announcement, proposal.get()));
     }
 
-    private boolean isNews(NotificationKind kind, KnownProposal proposal) {
+    private boolean stillApplies(NotificationKind kind, KnownProposal proposal) {
         return !kind.asksToVote() || proposal.isOpenAt(clock.instant());
     }
 

@@ -28,7 +28,7 @@ public class Reminders {
     /** The scheduled reminder is skipped if an admin has sent one within this time. */
     private static final Duration PLANNED_PAUSE = Duration.ofHours(1);
 
-    private static final int AT_ONCE = 50;
+    private static final int BATCH_SIZE = 50;
 
     private final Proposals proposals;
     private final Announcements announcements;
@@ -44,7 +44,7 @@ public class Reminders {
     @Transactional
     public int announceDue() {
         Instant now = clock.instant();
-        List<KnownProposal> due = proposals.takeDueReminders(now, AT_ONCE);
+        List<KnownProposal> due = proposals.takeDueReminders(now, BATCH_SIZE);
         due.stream()
                 .filter(proposal -> proposal.isOpenAt(now))
                 .filter(proposal ->

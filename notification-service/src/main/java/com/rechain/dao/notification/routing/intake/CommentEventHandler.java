@@ -101,25 +101,25 @@ public class CommentEventHandler implements EventHandler {
                 UUID spaceId = comment.spaceId();
                 if (spaceId != null) {
                     webhooks.add(event, spaceId);
-                    tellOfComment(event, spaceId, comment);
+                    notifyOfComment(event, spaceId, comment);
                 }
             }
             case MENTIONS_ADDED -> {
                 CommentFacts comment = payloads.read(event, CommentFacts.class);
-                tellOfComment(event, required(comment.spaceId(), "spaceId"), comment);
+                notifyOfComment(event, required(comment.spaceId(), "spaceId"), comment);
             }
-            case REPORTED -> tellOfReport(event, payloads.read(event, ReportFacts.class));
-            case MODERATED -> tellOfModeration(event, payloads.read(event, ModerationFacts.class));
+            case REPORTED -> notifyOfReport(event, payloads.read(event, ReportFacts.class));
+            case MODERATED -> notifyOfModeration(event, payloads.read(event, ModerationFacts.class));
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
         }
     }
 
-    private void tellOfComment(Event event, UUID spaceId, CommentFacts comment) {
+    private void notifyOfComment(Event event, UUID spaceId, CommentFacts comment) {
         UUID id = required(comment.commentId(), "commentId");
         UUID proposalId = required(comment.proposalId(), "proposalId");
         UUID parentAuthorId = comment.parentAuthorId();
         if (parentAuthorId != null) {
-            notifications.tell(
+            notifications.notifyAccounts(
                     NotificationEvent.ofProposal(NotificationKind.REPLY, id, spaceId, proposalId)
                             .onComment(id)
                             .by(comment.authorId()),
@@ -136,9 +136,9 @@ public class CommentEventHandler implements EventHandler {
         }
     }
 
-    private void tellOfReport(Event event, ReportFacts report) {
+    private void notifyOfReport(Event event, ReportFacts report) {
         UUID spaceId = required(report.spaceId(), "spaceId");
-        notifications.tell(
+        notifications.notifyAccounts(
                 NotificationEvent.ofProposal(
                                 NotificationKind.MODERATION,
                                 event.id(),
@@ -150,11 +150,11 @@ public class CommentEventHandler implements EventHandler {
                 members.moderators(spaceId));
     }
 
-    private void tellOfModeration(Event event, ModerationFacts facts) {
+    private void notifyOfModeration(Event event, ModerationFacts facts) {
         Optional<Variant> variant = variant(required(facts.action(), "action"));
-        UUID concerned = facts.userId();
-        if (variant.isPresent() && concerned != null) {
-            notifications.tell(
+        UUID affectedUserId = facts.userId();
+        if (variant.isPresent() && affectedUserId != null) {
+            notifications.notifyAccounts(
                     new NotificationEvent(
                             NotificationKind.MODERATION,
                             event.id(),
@@ -166,7 +166,7 @@ public class CommentEventHandler implements EventHandler {
                             facts.reason(),
                             null,
                             null),
-                    List.of(concerned));
+                    List.of(affectedUserId));
         }
     }
 

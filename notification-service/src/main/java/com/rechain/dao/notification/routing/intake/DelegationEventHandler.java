@@ -72,7 +72,7 @@ public class DelegationEventHandler implements EventHandler {
         NotificationEvent news =
                 NotificationEvent.ofSpace(NotificationKind.DELEGATION, event.id(), spaceId)
                         .by(delegatorId);
-        notifications.tell(news.of(Variant.GIVEN), change.given());
-        notifications.tell(news.of(Variant.TAKEN_BACK), change.takenBack());
+        notifications.notifyAccounts(news.of(Variant.GIVEN), change.given());
+        notifications.notifyAccounts(news.of(Variant.TAKEN_BACK), change.takenBack());
     }
 }

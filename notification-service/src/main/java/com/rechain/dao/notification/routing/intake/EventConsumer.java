@@ -34,7 +34,7 @@ public class EventConsumer {
     }
 
     private void apply(ConsumerRecord<String, String> record) throws InterruptedException {
-        if (backfill.isNews(record)) {
+        if (backfill.prepareIfNews(record)) {
             dispatcher.dispatch(record);
         }
     }

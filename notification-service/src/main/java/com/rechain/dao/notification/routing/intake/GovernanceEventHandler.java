@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 public class GovernanceEventHandler implements EventHandler {
     private static final String CHANGED = "space.governance-changed.v1";
 
-    private final SpaceTimeZones clocks;
+    private final SpaceTimeZones timeZones;
     private final EventPayloads payloads;
 
-    GovernanceEventHandler(SpaceTimeZones clocks, EventPayloads payloads) {
-        this.clocks = clocks;
+    GovernanceEventHandler(SpaceTimeZones timeZones, EventPayloads payloads) {
+        this.timeZones = timeZones;
         this.payloads = payloads;
     }
 
@@ -43,7 +43,7 @@ public class GovernanceEventHandler implements EventHandler {
     public void handle(Event event) {
         GovernanceFacts facts = payloads.read(event, GovernanceFacts.class);
         Voting voting = required(facts.settings(), "settings").voting();
-        clocks.store(
+        timeZones.store(
                 required(facts.spaceId(), "spaceId"),
                 required(facts.version(), "version"),
                 voting == null ? null : voting.timeZone());

@@ -52,7 +52,7 @@ public class MailEventHandler implements EventHandler {
     public void handle(Event event) {
         MailFacts facts = payloads.read(event, MailFacts.class);
         String kind = required(facts.kind(), "kind");
-        if (!composer.knows(kind)) {
+        if (!composer.supports(kind)) {
             LOG.warnf("There is no text for mails of the kind %s; it is not sent", kind);
         } else {
             Map<String, String> values = facts.values();

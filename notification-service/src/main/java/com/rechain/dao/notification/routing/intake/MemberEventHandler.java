@@ -41,7 +41,7 @@ public class MemberEventHandler implements EventHandler {
     private final Delegations delegations;
     private final Notifications notifications;
     private final InvitationCheck invitations;
-    private final Deliveries webhooks;
+    private final Deliveries deliveries;
     private final Webhooks endpoints;
     private final EventPayloads payloads;
 
@@ -51,7 +51,7 @@ public class MemberEventHandler implements EventHandler {
             Delegations delegations,
             Notifications notifications,
             InvitationCheck invitations,
-            Deliveries webhooks,
+            Deliveries deliveries,
             Webhooks endpoints,
             EventPayloads payloads) {
         this.members = members;
@@ -59,7 +59,7 @@ public class MemberEventHandler implements EventHandler {
         this.delegations = delegations;
         this.notifications = notifications;
         this.invitations = invitations;
-        this.webhooks = webhooks;
+        this.deliveries = deliveries;
         this.endpoints = endpoints;
         this.payloads = payloads;
     }
@@ -100,48 +100,48 @@ public class MemberEventHandler implements EventHandler {
         switch (event.type()) {
             case CHANGED -> {
                 change(event, spaceId, userId, facts);
-                webhooks.add(event, spaceId);
+                deliveries.add(event, spaceId);
             }
             case INVITED ->
-                    invitations.tell(
+                    invitations.notifyInvitee(
                             NotificationEvent.ofSpace(NotificationKind.INVITED, event.id(), spaceId)
                                     .by(facts.invitedBy())
-                                    .because(words(facts.message()))
+                                    .because(nullIfBlank(facts.message()))
                                     .answeredBy(facts.linkId()),
                             userId);
             case REQUESTED -> {
                 names.renew(spaceId, userId);
-                notifications.tell(
+                notifications.notifyAccounts(
                         NotificationEvent.ofSpace(
                                         NotificationKind.JOIN_REQUESTED, event.id(), spaceId)
                                 .by(userId)
-                                .because(words(facts.message())),
+                                .because(nullIfBlank(facts.message())),
                         members.admins(spaceId));
             }
             case ADMITTED ->
-                    notifications.tell(
+                    notifications.notifyAccounts(
                             joined(spaceId, required(facts.admittedAt(), "admittedAt"))
                                     .by(facts.admittedBy()),
                             List.of(userId));
             case REFUSED ->
-                    notifications.tell(
+                    notifications.notifyAccounts(
                             NotificationEvent.ofSpace(
                                             NotificationKind.MODERATION, event.id(), spaceId)
                                     .by(facts.refusedBy())
                                     .of(Variant.REFUSED),
                             List.of(userId));
-            case REMOVED -> tellOfRemoval(event, spaceId, userId, facts);
+            case REMOVED -> notifyOfRemoval(event, spaceId, userId, facts);
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
         }
     }
 
-    private void tellOfRemoval(Event event, UUID spaceId, UUID userId, MemberFacts facts) {
+    private void notifyOfRemoval(Event event, UUID spaceId, UUID userId, MemberFacts facts) {
         names.keep(spaceId, userId);
-        notifications.tell(
+        notifications.notifyAccounts(
                 NotificationEvent.ofSpace(NotificationKind.MODERATION, event.id(), spaceId)
                         .by(facts.removedBy())
                         .of(Boolean.TRUE.equals(facts.banned()) ? Variant.BANNED : Variant.REMOVED)
-                        .because(words(facts.reason())),
+                        .because(nullIfBlank(facts.reason())),
                 List.of(userId));
     }
 
@@ -150,14 +150,14 @@ public class MemberEventHandler implements EventHandler {
         members.store(spaceId, userId, required(facts.role(), "role"), active);
         if (!active) {
             names.keep(spaceId, userId);
-            notifications.tell(
+            notifications.notifyAccounts(
                     NotificationEvent.ofSpace(NotificationKind.DELEGATION, event.id(), spaceId)
                             .by(userId)
                             .of(Variant.TAKEN_BACK),
                     delegations.end(spaceId, userId));
         } else if (Boolean.TRUE.equals(facts.joined())) {
             names.forget(spaceId, userId);
-            notifications.tell(
+            notifications.notifyAccounts(
                     joined(spaceId, required(facts.effectiveAt(), "effectiveAt")), List.of(userId));
         } else if (facts.before() != null) {
             facts.before()
@@ -166,7 +166,7 @@ public class MemberEventHandler implements EventHandler {
                             spaceId,
                             required(facts.role(), "role"),
                             required(facts.weight(), "weight"))
-                    .forEach(news -> notifications.tell(news, List.of(userId)));
+                    .forEach(news -> notifications.notifyAccounts(news, List.of(userId)));
         }
     }
 
@@ -177,7 +177,7 @@ public class MemberEventHandler implements EventHandler {
         return NotificationEvent.ofSpace(NotificationKind.JOINED, subject, spaceId);
     }
 
-    private static @Nullable String words(@Nullable String text) {
+    private static @Nullable String nullIfBlank(@Nullable String text) {
         return text == null || text.isBlank() ? null : text;
     }
 }

@@ -162,12 +162,12 @@ public class ProposalEventHandler implements EventHandler {
         if (event.type().equals(PUBLISHED)) {
             add(facts);
         } else {
-            proposals.find(id).ifPresent(proposal -> follow(event, facts, proposal));
+            proposals.find(id).ifPresent(proposal -> applyToStored(event, facts, proposal));
         }
         webhooks.add(event, spaceId);
     }
 
-    private void follow(Event event, ProposalFacts facts, KnownProposal proposal) {
+    private void applyToStored(Event event, ProposalFacts facts, KnownProposal proposal) {
         switch (event.type()) {
             case STARTED -> {
                 proposals.open(proposal, required(facts.startedAt(), "startedAt"), clock.instant());
@@ -192,18 +192,18 @@ public class ProposalEventHandler implements EventHandler {
                 }
                 // A cancellation by the platform is a failed vote, not an act of moderation.
                 if (new UUID(0, 0).equals(facts.canceledBy())) {
-                    tellAuthorOfFailure(proposal, facts.reason());
+                    notifyAuthorOfFailedVote(proposal, facts.reason());
                 } else {
-                    tellAuthor(
+                    notifyAuthor(
                             event, proposal, Variant.CANCELED, facts.canceledBy(), facts.reason());
                 }
             }
             case VETOED -> {
                 endedActions.add(proposal.id());
-                tellAuthor(event, proposal, Variant.VETOED, facts.vetoedBy(), facts.reason());
+                notifyAuthor(event, proposal, Variant.VETOED, facts.vetoedBy(), facts.reason());
             }
             case EXECUTED, EXPIRED -> endedActions.add(proposal.id());
-            case EXECUTION_FAILED -> tellOfFailure(event, proposal, facts.detail());
+            case EXECUTION_FAILED -> notifyOfFailedExecution(event, proposal, facts.detail());
             case SIGNING_OPENED, QUEUED -> {
                 // These events go to webhooks only.
             }
@@ -222,13 +222,13 @@ public class ProposalEventHandler implements EventHandler {
         announcements.add(NotificationEvent.ofProposal(kind, proposal.id(), proposal).of(variant));
     }
 
-    private void tellAuthor(
+    private void notifyAuthor(
             Event event,
             KnownProposal proposal,
             Variant variant,
             @Nullable UUID actor,
             @Nullable String reason) {
-        notifications.tell(
+        notifications.notifyAccounts(
                 NotificationEvent.ofProposal(NotificationKind.MODERATION, event.id(), proposal)
                         .of(variant)
                         .by(actor)
@@ -237,18 +237,18 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     /** Reuses the announcement's subject, so that an author who can vote is notified only once. */
-    private void tellAuthorOfFailure(KnownProposal proposal, @Nullable String reason) {
-        notifications.tell(
+    private void notifyAuthorOfFailedVote(KnownProposal proposal, @Nullable String reason) {
+        notifications.notifyAccounts(
                 NotificationEvent.ofProposal(NotificationKind.RESULT, proposal.id(), proposal)
                         .of(Variant.CANCELED)
                         .because(reason),
                 List.of(proposal.authorId()));
     }
 
-    private void tellOfFailure(Event event, KnownProposal proposal, @Nullable String detail) {
+    private void notifyOfFailedExecution(Event event, KnownProposal proposal, @Nullable String detail) {
         List<UUID> people = new ArrayList<>(members.admins(proposal.spaceId()));
         people.add(proposal.authorId());
-        notifications.tell(
+        notifications.notifyAccounts(
                 NotificationEvent.ofProposal(
                                 NotificationKind.EXECUTION_FAILED, event.id(), proposal)
                         .because(detail),

@@ -54,7 +54,7 @@ public class SpaceEventHandler implements EventHandler {
         SpaceName space = facts.space();
         switch (event.type()) {
             case CREATED -> {
-                spaces.found(space);
+                spaces.recordFounded(space);
                 members.store(
                         space.id(),
                         required(facts.ownerId(), "ownerId"),

@@ -48,7 +48,7 @@ public class TrusteeEventHandler implements EventHandler {
                         ? NotificationEvent.ofSpace(NotificationKind.TRUSTEE, event.id(), spaceId)
                         : NotificationEvent.ofProposal(
                                 NotificationKind.TRUSTEE, event.id(), spaceId, proposalId);
-        notifications.tell(
+        notifications.notifyAccounts(
                 news.of(required(facts.task(), "task")), required(facts.userIds(), "userIds"));
     }
 }

@@ -75,10 +75,10 @@ public class NoticeDeliveryResource {
     public Response delivery(@PathParam("id") UUID id) {
         Meeting meeting = find(id).orElseThrow(() -> new ProblemException(NOT_FOUND));
         UUID userId = caller.require().userId();
-        Optional<Problem> stranger =
+        Optional<Problem> nonMemberProblem =
                 admins.refusal(meeting.spaceId(), userId, _ -> true, FORBIDDEN, NOT_FOUND);
-        if (stranger.isPresent()) {
-            return ProblemResponses.of(stranger.get());
+        if (nonMemberProblem.isPresent()) {
+            return ProblemResponses.of(nonMemberProblem.get());
         }
         boolean seesPeople =
                 !caller.require().hasBallotLink()

@@ -58,7 +58,7 @@ class TurnoutReads {
 
     /** Finds a published proposal, and imports it if its event has not arrived yet. */
     Optional<KnownProposal> proposal(UUID id) {
-        backfill.learn(id);
+        backfill.importIfMissing(id);
         return proposals.find(id);
     }
 

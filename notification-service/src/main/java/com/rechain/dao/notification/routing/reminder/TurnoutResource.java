@@ -71,7 +71,7 @@ public class TurnoutResource {
                             schema = @Schema(implementation = TurnoutView.class)))
     @Problems("state-conflict: voting has not begun")
     public Response turnout(@PathParam("id") UUID proposalId) {
-        return asAdmin(proposalId, proposal -> found(reads.turnout(proposal)));
+        return asAdmin(proposalId, proposal -> okOrNotBegun(reads.turnout(proposal)));
     }
 
     @GET
@@ -105,7 +105,7 @@ public class TurnoutResource {
         return asAdmin(
                 proposalId,
                 proposal ->
-                        found(
+                        okOrNotBegun(
                                 reads.missing(
                                         proposal,
                                         !caller.require().isProgram(),
@@ -144,7 +144,7 @@ public class TurnoutResource {
                 .orElseGet(() -> answer.apply(proposal));
     }
 
-    private static Response found(Optional<?> view) {
+    private static Response okOrNotBegun(Optional<?> view) {
         return view.map(found ->
                         Response.ok(found)
                                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)

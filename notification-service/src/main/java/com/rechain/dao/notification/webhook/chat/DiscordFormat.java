@@ -17,8 +17,8 @@ public final class DiscordFormat {
      * Rewrites the URL to use API version 10 and {@code wait=true}. Older versions give {@code
      * Retry-After} in milliseconds, and without waiting Discord does not report a lost message.
      */
-    public static String url(String address) {
-        String[] parts = address.split("\\?", 2);
+    public static String url(String webhookUrl) {
+        String[] parts = webhookUrl.split("\\?", 2);
         String versioned = parts[0].replaceFirst("/api(/v\\d)?/webhooks/", "/api/v10/webhooks/");
         Stream<String> others =
                 Stream.of(parts)

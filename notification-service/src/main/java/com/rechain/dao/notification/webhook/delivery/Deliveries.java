@@ -34,12 +34,12 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Deliveries {
     /** The maximum clock skew between two databases. */
-    private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final Primary primary;
     private final Webhooks webhooks;
     private final WebhookConfig config;
-    private final ExponentialBackoff pause;
+    private final ExponentialBackoff backoff;
     private final ObjectMapper json;
     private final MeterRegistry metrics;
     private final Clock clock;
@@ -54,7 +54,7 @@ public class Deliveries {
         this.primary = primary;
         this.webhooks = webhooks;
         this.config = config;
-        this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
+        this.backoff = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.json = json;
         this.metrics = metrics;
         this.clock = clock;
@@ -97,7 +97,7 @@ public class Deliveries {
         return webhooks.of(spaceId).stream()
                 .filter(webhook -> webhook.active() && webhook.events().contains(event.type()))
                 .filter(webhook ->
-                        webhook.createdAt().isBefore(event.occurredAt().plus(CLOCKS_APART)))
+                        webhook.createdAt().isBefore(event.occurredAt().plus(MAX_CLOCK_SKEW)))
                 .toList();
     }
 
@@ -137,10 +137,10 @@ public class Deliveries {
         metrics.counter("dao.webhooks", "state", state.name()).increment();
         ClaimedDelivery.Target target = delivery.target();
         boolean isChat = target.format().isChat();
-        Duration asked = isChat ? obey(target, result, now) : Duration.ZERO;
+        Duration requestedPause = isChat ? applyChatResponse(target, result, now) : Duration.ZERO;
         Instant next =
                 again
-                        ? now.plus(Collections.max(List.of(asked, pause.after(delivery.tries()))))
+                        ? now.plus(Collections.max(List.of(requestedPause, backoff.after(delivery.tries()))))
                         : null;
         String detail =
                 isChat ? ChatAddress.withoutSecret(result.detail(), target.url()) : result.detail();
@@ -155,14 +155,14 @@ public class Deliveries {
      * senders that ignore this, which would affect all spaces.
      * @return the pause; zero if there is none
      */
-    private Duration obey(ClaimedDelivery.Target chat, WebhookResult result, Instant now) {
+    private Duration applyChatResponse(ClaimedDelivery.Target chat, WebhookResult result, Instant now) {
         if (result instanceof WebhookResult.Refused refused && refused.gone()) {
             webhooks.switchOff(chat.id(), chat.version());
         }
         if (result instanceof WebhookResult.Unsure unsure && unsure.retryAfter().isPositive()) {
-            Duration asked = Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
-            webhooks.hold(chat.id(), chat.version(), now.plus(asked));
-            return asked;
+            Duration requestedPause = Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
+            webhooks.hold(chat.id(), chat.version(), now.plus(requestedPause));
+            return requestedPause;
         }
         return Duration.ZERO;
     }

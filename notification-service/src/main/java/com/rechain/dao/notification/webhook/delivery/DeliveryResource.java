@@ -98,7 +98,7 @@ public class DeliveryResource {
                 .orElseGet(() ->
                         deliveries.sendAgain(webhookId, deliveryId)
                                 ? Response.accepted().build()
-                                : unknown("The webhook has no delivery " + deliveryId + "."));
+                                : notFound("The webhook has no delivery " + deliveryId + "."));
     }
 
     private Optional<Response> refusal(UUID spaceId, UUID webhookId) {
@@ -108,10 +108,10 @@ public class DeliveryResource {
                         webhooks.find(spaceId, webhookId).isPresent()
                                 ? Optional.empty()
                                 : Optional.of(
-                                        unknown("The space has no webhook " + webhookId + ".")));
+                                        notFound("The space has no webhook " + webhookId + ".")));
     }
 
-    private static Response unknown(String detail) {
+    private static Response notFound(String detail) {
         return ProblemResponses.of(PlatformProblem.NOT_FOUND.with(detail));
     }
 }

@@ -83,14 +83,14 @@ public class DeliveryScheduler {
 
     private void send(ClaimedDelivery delivery) {
         try {
-            deliveries.recordResult(delivery, result(delivery));
+            deliveries.recordResult(delivery, attemptDelivery(delivery));
         } catch (RuntimeException e) {
             // When the lease has ended, any instance tries again.
             LOG.errorf(e, "Failed to send webhook delivery %s; will retry", delivery.id());
         }
     }
 
-    private WebhookResult result(ClaimedDelivery delivery) {
+    private WebhookResult attemptDelivery(ClaimedDelivery delivery) {
         Optional<String> key = keys.of(delivery.spaceId());
         if (key.isEmpty()) {
             return new WebhookResult.Refused("Webhooks are turned off on this platform");

@@ -48,8 +48,8 @@ class BackfillIT {
         space = users.aSpace();
         Stream.concat(voters.stream(), Stream.of(gone))
                 .forEach(voter -> space.add(voter, "MEMBER", BigInteger.ONE));
-        users.people().inRoster(space.id(), owner, "OWNER", true);
-        users.people().inRoster(space.id(), gone, "MEMBER", false);
+        users.people().addToRoster(space.id(), owner, "OWNER", true);
+        users.people().addToRoster(space.id(), gone, "MEMBER", false);
         voting.missingVoters(id, Stream.concat(voters.stream(), Stream.of(gone)).toList());
     }
 
@@ -138,7 +138,7 @@ class BackfillIT {
         primary.call(connection ->
                 Sql.of("UPDATE installation SET votes_read = FALSE, votes_read_until = NULL")
                         .update(connection));
-        while (backfill.readRunning()) {
+        while (backfill.importNextPage()) {
             // Repeat until everything is read.
         }
     }

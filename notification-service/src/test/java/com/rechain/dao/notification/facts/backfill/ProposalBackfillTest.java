@@ -63,7 +63,7 @@ class ProposalBackfillTest {
 
     private static EarlierProposal earlier(
             Instant startedAt, Instant endsAt, Instant concludedAt, Instant canceledAt) {
-        return ProposalBackfill.earlier(
+        return ProposalBackfill.toEarlierProposal(
                 new VoteResponse(
                         new UUID(1, 1),
                         new UUID(1, 2),

@@ -47,7 +47,7 @@ class InvitationCheckIT {
         space = known.id();
         ada = known.aMember(1);
         inbox = new Inbox(ada);
-        address = users.people().reach(ada, "en", "Ada");
+        address = users.people().addContact(ada, "en", "Ada");
         sent = new SentMails(mailbox);
         events.spaces().spaceCreated(space, owner, "Harbour");
     }

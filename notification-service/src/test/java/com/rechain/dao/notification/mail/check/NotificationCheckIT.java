@@ -55,7 +55,7 @@ class NotificationCheckIT {
         space = known.id();
         ada = known.aMember(1);
         inbox = new Inbox(ada);
-        address = users.people().reach(ada, "en", "Ada");
+        address = users.people().addContact(ada, "en", "Ada");
         sent = new SentMails(mailbox);
         events.spaces().spaceCreated(space, owner, "Harbour");
         later = new LaterEvents(space);
@@ -145,7 +145,7 @@ class NotificationCheckIT {
     @Test
     void aMailWaitsWhileItCannotBeCheckedAndIsCheckedAtEachTry() {
         UUID ben = UUID.randomUUID();
-        String bens = users.people().reach(ben, "en", "Ben");
+        String bens = users.people().addContact(ben, "en", "Ben");
         inbox.wantsMail("AT_ONCE", NotificationKind.values());
         users.people().standingsFail(space, true);
         try {
@@ -166,7 +166,7 @@ class NotificationCheckIT {
     void theReadersOfABatchAreCheckedTogether() {
         List<UUID> delegates = Stream.generate(UUID::randomUUID).limit(8).toList();
         List<String> addresses =
-                delegates.stream().map(id -> users.people().reach(id, "en", "Ben")).toList();
+                delegates.stream().map(id -> users.people().addContact(id, "en", "Ben")).toList();
 
         events.spaces().delegated(space, owner, delegates);
 

@@ -16,10 +16,10 @@ class TurnsTest {
     @Test
     void aThreadWaitsUntilTheOneBeforeItIsDone() throws Exception {
         AtomicBoolean hasRun = new AtomicBoolean();
-        Thread second = new Thread(() -> one.take(() -> hasRun.getAndSet(true)));
+        Thread second = new Thread(() -> one.runLimited(() -> hasRun.getAndSet(true)));
 
         boolean ranMeanwhile =
-                one.take(() -> {
+                one.runLimited(() -> {
                     second.start();
                     await().until(() -> second.getState() == Thread.State.TIMED_WAITING);
                     return hasRun.get();
@@ -34,14 +34,14 @@ class TurnsTest {
     void workThatHangsDelaysOthersOnlyForAWhile() {
         Turns impatient = new Turns(1, Duration.ofMillis(1));
 
-        assertThat(impatient.take(() -> impatient.take(() -> "done"))).isEqualTo("done");
+        assertThat(impatient.runLimited(() -> impatient.runLimited(() -> "done"))).isEqualTo("done");
     }
 
     @Test
     void workThatFailsGivesItsTurnBack() {
-        assertThatThrownBy(() -> one.take(() -> Integer.parseInt("x")))
+        assertThatThrownBy(() -> one.runLimited(() -> Integer.parseInt("x")))
                 .isInstanceOf(NumberFormatException.class);
 
-        assertThat(one.take(() -> "done")).isEqualTo("done");
+        assertThat(one.runLimited(() -> "done")).isEqualTo("done");
     }
 }

@@ -64,7 +64,7 @@ class PreferencesIT {
     @Test
     void aDailySummaryIsNotShownOrMailedAtOnce() {
         UUID space = UUID.randomUUID();
-        String address = users.people().reach(ada.userId(), "en", "Ada");
+        String address = users.people().addContact(ada.userId(), "en", "Ada");
         events.spaces().spaceCreated(space, owner, "Harbour");
         put("*", List.of(preference("INVITED", null, "DAILY", "DAILY"))).statusCode(200);
 

@@ -45,7 +45,7 @@ class DailySummaryIT {
 
     @BeforeEach
     void aPersonInVienna() {
-        address = users.people().reach(ada.userId(), "en", "Ada");
+        address = users.people().addContact(ada.userId(), "en", "Ada");
         events.spaces().spaceCreated(space, owner, "Harbour");
     }
 

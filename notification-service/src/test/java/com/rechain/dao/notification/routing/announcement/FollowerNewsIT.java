@@ -62,10 +62,10 @@ class FollowerNewsIT {
         UUID represented = follower();
         UUID former = follower();
         members.store(space.id(), former, "MEMBER", false);
-        String holders = users.people().reach(holder, "en", "Ada");
-        String others = users.people().reach(withoutTokens, "en", "Ben");
-        users.people().withoutAddress(withoutMail);
-        users.links().ballotLinks(id, 200);
+        String holders = users.people().addContact(holder, "en", "Ada");
+        String others = users.people().addContact(withoutTokens, "en", "Ben");
+        users.people().addWithoutAddress(withoutMail);
+        users.links().setBallotLinksStatus(id, 200);
         voting.represented(represented);
         voting.missingVoters(
                 id, List.of(holder, withoutMail, represented, former, UUID.randomUUID()));
@@ -111,7 +111,7 @@ class FollowerNewsIT {
 
     @Test
     void theAuthorLearnsInTheirLanguageWhyTheVoteFailed() {
-        String address = users.people().reach(admin.userId(), "de", "Ada");
+        String address = users.people().addContact(admin.userId(), "de", "Ada");
 
         events.proposals()
                 .canceled(

@@ -102,7 +102,7 @@ class ToldOnceIT {
                 .findFirst()
                 .flatMap(announcements::lease)
                 .filter(claimed -> tellsAPage && claimed.proposalId().equals(id))
-                .ifPresent(claimed -> announcements.tell(claimed, pageAfter(claimed)));
+                .ifPresent(claimed -> announcements.notifyPage(claimed, pageAfter(claimed)));
     }
 
     private RecipientPage pageAfter(Announcement claimed) {

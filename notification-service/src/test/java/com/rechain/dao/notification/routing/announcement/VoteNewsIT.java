@@ -76,7 +76,7 @@ class VoteNewsIT {
     @Test
     void thoseWhoHaveVotedAreToldOnceOfEachWithdrawalSinceTheStart() {
         voting.missingVoters(id, List.of());
-        String address = users.people().reach(voters.getFirst(), "en", "Ada");
+        String address = users.people().addContact(voters.getFirst(), "en", "Ada");
         events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));
         events.proposals().started(id, space.id(), Events.now());
 
@@ -96,7 +96,7 @@ class VoteNewsIT {
 
     @Test
     void theMailsAboutAVoteLeadToItsPageInTheWebApp() {
-        String address = users.people().reach(voters.getFirst(), "en", "Ada");
+        String address = users.people().addContact(voters.getFirst(), "en", "Ada");
         String page = "https://dao.example/p/" + id;
 
         events.proposals().published(id, space.id(), author, TITLE, Events.inHours(12));

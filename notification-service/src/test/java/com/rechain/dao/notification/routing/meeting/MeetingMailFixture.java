@@ -59,7 +59,7 @@ abstract class MeetingMailFixture {
 
     UUID member(String name, long weight) {
         UUID id = space.aMember(weight);
-        addresses.put(id, users.people().reach(id, "en", name));
+        addresses.put(id, users.people().addContact(id, "en", name));
         return id;
     }
 
@@ -70,7 +70,7 @@ abstract class MeetingMailFixture {
 
     Instant extendTo(Instant end) {
         meeting.json().withObjectProperty("details").put("endsAt", end.toString());
-        meeting.changed();
+        meeting.markChanged();
         events.meetings().ofMeeting(MeetingEvent.EXTENDED, meeting);
         return end;
     }

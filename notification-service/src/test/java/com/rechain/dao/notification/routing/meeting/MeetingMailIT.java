@@ -108,7 +108,7 @@ class MeetingMailIT extends MeetingMailFixture {
     @Test
     void theFirstUseOfACodeIsToldIfThereIsAnAddressAndThatOfALinkIsNot() {
         UUID finn = space.aMember(1);
-        users.people().withoutAddress(finn);
+        users.people().addWithoutAddress(finn);
 
         events.meetings().meetingLinkUsed(meeting.id(), space.id(), finn, true);
         events.meetings().meetingLinkUsed(meeting.id(), space.id(), chair, false);
@@ -131,7 +131,7 @@ class MeetingMailIT extends MeetingMailFixture {
                 .put("by", chair.toString())
                 .put("at", Events.now().toString())
                 .put("text", "Read Lind for Lint.");
-        meeting.changed();
+        meeting.markChanged();
 
         events.meetings().stepOfMeeting("ADDENDUM", meeting);
 

@@ -25,13 +25,13 @@ class MeetingNoticeIT extends MeetingMailFixture {
         UUID ada = member("Ada", 0);
         new Inbox(ada).wantsMail("NEVER", NotificationKind.values());
         users.links().withoutBallotLink(chair);
-        users.people().withoutTimeZone(ada);
+        users.people().removeTimeZone(ada);
         UUID finn = space.aMember(2);
-        space.withoutAddress(finn);
+        space.removeAddress(finn);
         UUID closed = space.aMember(2);
         UUID ines = space.invitations().invite(1);
         UUID link = UUID.randomUUID();
-        addresses.put(ines, space.invitations().reach(ines, "Ines", link));
+        addresses.put(ines, space.invitations().addContact(ines, "Ines", link));
         users.links().invitationLink(link, space.id(), ada, UUID.randomUUID());
         item("<b>New oars</b>");
 
@@ -127,7 +127,7 @@ class MeetingNoticeIT extends MeetingMailFixture {
 
     @Test
     void aSpaceWithoutATimeZoneTakesThatOfAnOfficer() {
-        users.people().withoutTimeZone(chair);
+        users.people().removeTimeZone(chair);
         meeting = agenda.meetings().notice(space.id(), "HALL", chair, member("Ada", 1));
 
         events.meetings().ofMeeting(MeetingEvent.NOTICED, meeting);

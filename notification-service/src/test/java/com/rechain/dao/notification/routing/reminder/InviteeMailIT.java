@@ -45,7 +45,7 @@ class InviteeMailIT {
         sent = new SentMails(mailbox);
         space = users.aSpace("PRIVATE");
         admin = new Inbox(space.aMember("ADMIN", 1));
-        address = space.invitations().reach(invitation, "Ines", link);
+        address = space.invitations().addContact(invitation, "Ines", link);
         users.links().invitationLink(link, space.id(), null, UUID.randomUUID());
         String page =
                 "{\"voters\":[],\"invitees\":[{\"id\":\"%s\",\"invitationId\":\"%s\"}]}"

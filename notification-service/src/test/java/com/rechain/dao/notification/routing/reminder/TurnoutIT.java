@@ -53,7 +53,7 @@ class TurnoutIT {
         space = users.aSpace("PRIVATE");
         admin = new Inbox(space.aMember("ADMIN", 1));
         ada = space.aMember(1);
-        users.people().reach(admin.userId(), "en", "Olga");
+        users.people().addContact(admin.userId(), "en", "Olga");
         voting.missingVoters(id, List.of(ada));
         voting.answer(
                 id,
@@ -68,7 +68,7 @@ class TurnoutIT {
     @Test
     void adminsSeeTheTurnoutAndWhoHasNotVoted() {
         UUID noAccount = new UUID(-1, -2);
-        users.people().reach(ada, "en", "Ada");
+        users.people().addContact(ada, "en", "Ada");
         voting.missingVoters(id, List.of(ada, noAccount));
 
         admin.request()
@@ -103,7 +103,7 @@ class TurnoutIT {
     void aRepresentedMemberLearnsOfTheVoteButIsNeitherMissingNorReminded() {
         UUID dieter = space.aMember(1);
         UUID vote = UUID.randomUUID();
-        String address = users.people().reach(dieter, "en", "Dieter");
+        String address = users.people().addContact(dieter, "en", "Dieter");
         voting.missingVoters(vote, List.of(ada, dieter));
         voting.represented(dieter);
         events.proposals()
@@ -123,8 +123,8 @@ class TurnoutIT {
 
     @Test
     void anAdminRemindsAtMostOnceInFourHours() {
-        String address = users.people().reach(ada, "en", "Ada");
-        users.links().ballotLinks(id, 200);
+        String address = users.people().addContact(ada, "en", "Ada");
+        users.links().setBallotLinksStatus(id, 200);
 
         remind().statusCode(202);
         remind().statusCode(429).header("Retry-After", notNullValue());

@@ -45,22 +45,22 @@ public record BenchReport(
         Map<String, Figure> earlier = base.measured();
         List<Difference> lines = new ArrayList<>();
         measured()
-                .forEach((title, now) -> {
+                .forEach((title, after) -> {
                     Figure before = earlier.get(title);
                     if (before != null) {
-                        lines.add(difference(title, before, now));
+                        lines.add(difference(title, before, after));
                     }
                 });
         return new Comparison(lines);
     }
 
-    private static Difference difference(String title, Figure before, Figure now) {
-        boolean byPeer = !before.peerRounds().isEmpty() && !now.peerRounds().isEmpty();
+    private static Difference difference(String title, Figure before, Figure after) {
+        boolean byPeer = !before.peerRounds().isEmpty() && !after.peerRounds().isEmpty();
         return Difference.ofRounds(
                 new ComparedFigure(
-                        title, byPeer ? "ratio to peer" : now.unit(), now.moreIsBetter()),
+                        title, byPeer ? "ratio to peer" : after.unit(), after.moreIsBetter()),
                 byPeer ? before.ratios() : before.rounds(),
-                byPeer ? now.ratios() : now.rounds());
+                byPeer ? after.ratios() : after.rounds());
     }
 
     private Map<String, Figure> measured() {

@@ -51,23 +51,23 @@ public final class FigureCollector {
         }
     }
 
-    /** Adds the same figure of two loads, if both are valid (see {@link #counts}). */
+    /** Adds the same figure of two loads, if both are valid (see {@link #checkValid}). */
     public void compare(
             Target target,
             MeasuredLoad ours,
             MeasuredLoad peer,
             ToDoubleFunction<MeasuredLoad> figure) {
-        if (counts(target, ours) && counts(target, peer)) {
+        if (checkValid(target, ours) && checkValid(target, peer)) {
             add(target, ours, peer, figure);
         }
     }
 
     /** Adds p50, p99 and the CPU cost of a load, if both it and the peer's load are valid. */
-    public void latency(Target p50, Target p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
-        if (counts(p99, ours) && (peer == null || counts(p99, peer))) {
+    public void addLatency(Target p50, Target p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
+        if (checkValid(p99, ours) && (peer == null || checkValid(p99, peer))) {
             add(p50, ours, peer, load -> load.millis(50));
             add(p99, ours, peer, load -> load.millis(99));
-            cost(p99, ours);
+            addCost(p99, ours);
         }
     }
 
@@ -75,17 +75,17 @@ public final class FigureCollector {
      * Returns whether a load is valid: sent at the intended rate and without failures. If it is
      * not, marks {@code target} as not measured.
      */
-    public boolean counts(Target target, MeasuredLoad load) {
+    public boolean checkValid(Target target, MeasuredLoad load) {
         LoadResult result = load.result();
         if (!result.counts()) {
-            missing(
+            markMissing(
                     target,
                     String.format(
                             Locale.ROOT,
                             "only %.1f %% of the intended rate was sent",
                             100 * result.sentRate() / result.intendedRate()));
         } else if (result.failed() > 0) {
-            missing(
+            markMissing(
                     target,
                     "%d of %d requests failed: %s"
                             .formatted(result.failed(), result.sent(), result.statuses()));
@@ -94,18 +94,18 @@ public final class FigureCollector {
     }
 
     /** Adds the CPU time of the platform and of the generator per request. */
-    public void cost(Target target, MeasuredLoad loaded) {
+    public void addCost(Target target, MeasuredLoad loaded) {
         of(target).cpu.add(loaded.cpuMicros());
         of(target).generator.add(loaded.result().generatorMicros());
     }
 
     /** Marks a figure as not measured, even if some rounds have it. */
-    public void missing(Target target, String reason) {
+    public void markMissing(Target target, String reason) {
         of(target).reasons.add(reason);
     }
 
     /** Marks all figures without a round as not measured. */
-    public void missing(String reason) {
+    public void markMissing(String reason) {
         for (Series one : series.values()) {
             if (one.rounds.isEmpty() && one.reasons.isEmpty()) {
                 one.reasons.add(reason);

@@ -58,16 +58,16 @@ public final class MaxRateSearch {
      * Runs the search once and returns the highest rate held; 0 if none was. Request numbers
      * continue from earlier rounds.
      */
-    public double highestHeld() {
+    public double findHighestRate() {
         best = null;
-        return search.highestHeld(this::holds);
+        return search.findHighestRate(this::holds);
     }
 
     /** Adds the cost of a request at the highest rate held in the last round. */
     public void addCost(Target held) {
         MeasuredLoad load = best;
         if (load != null) {
-            trial.figures().cost(held, load);
+            trial.figures().addCost(held, load);
             trial.figures().note("CPU µs/request when held: " + load.breakdown());
         }
     }
@@ -100,7 +100,7 @@ public final class MaxRateSearch {
             from = first;
         }
 
-        double highestHeld(RateTest test) {
+        double findHighestRate(RateTest test) {
             double held = firstRound ? largeSteps(test) : 0;
             double rate = held == 0 ? from : held * STEP;
             firstRound = false;

@@ -34,7 +34,7 @@ public final class MixedRequests {
     }
 
     public static MixedRequests of(Space space) {
-        List<SignedIn> members = space.members(MEMBERS);
+        List<SignedIn> members = space.registerMembers(MEMBERS);
         return new MixedRequests(space, members, space.openProposals(PROPOSALS));
     }
 
@@ -46,14 +46,14 @@ public final class MixedRequests {
     /** The mix with only one sign-in per {@code every} requests; lists replace the rest. */
     public LongFunction<PlannedRequest> mix(int every) {
         return n -> {
-            int of = (int) (n % 100);
-            if (of == 99) {
+            int position = (int) (n % 100);
+            if (position == 99) {
                 return draft();
             }
             if (n % every == 50) {
                 return login();
             }
-            return of % 12 == 5 ? votes.next(n).ofKind("vote") : list;
+            return position % 12 == 5 ? votes.next(n).ofKind("vote") : list;
         };
     }
 
@@ -63,11 +63,11 @@ public final class MixedRequests {
      */
     public LongFunction<PlannedRequest> mostlyWrites() {
         return n -> {
-            int of = (int) (n % 50);
-            if (of == 25) {
+            int position = (int) (n % 50);
+            if (position == 25) {
                 return login();
             }
-            return switch (of % 10) {
+            return switch (position % 10) {
                 case 0 -> draft();
                 case 2, 4, 8 -> votes.next(n).ofKind("vote");
                 default -> list;

@@ -131,7 +131,7 @@ public final class Trial implements AutoCloseable {
     }
 
     /** Runs all rounds while the observer watches the platform. */
-    public void rounds(Round round) throws Exception {
+    public void runRounds(Round round) throws Exception {
         try (AutoCloseable _ = observer.watch(pids())) {
             for (int number = 1; number <= rounds; number++) {
                 System.out.printf("  round %d of %d%n", number, rounds);
@@ -145,7 +145,7 @@ public final class Trial implements AutoCloseable {
     }
 
     /** Creates the space that the row sends its requests to. */
-    public Space space() {
+    public Space createSpace() {
         return Space.create(platform().anonymous(), "bench", "Bench");
     }
 

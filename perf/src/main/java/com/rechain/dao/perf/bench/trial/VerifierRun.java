@@ -8,8 +8,8 @@ import java.nio.file.Path;
 /** Times a program that verifies a file. Fails unless it prints the expected verdict. */
 public record VerifierRun(Path file, String verdict) {
     /** Runs {@code dao-verify.jar} with a heap of 1 GiB and returns the seconds it took. */
-    public double ofOurJar(Path root) throws IOException, InterruptedException {
-        return of(
+    public double timeOurJar(Path root) throws IOException, InterruptedException {
+        return time(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx1g",
                 "-XX:+UseSerialGC",
@@ -19,7 +19,7 @@ public record VerifierRun(Path file, String verdict) {
     }
 
     /** Runs a command in the file's folder and returns the seconds it took. */
-    public double of(String... command) throws IOException, InterruptedException {
+    public double time(String... command) throws IOException, InterruptedException {
         long began = System.nanoTime();
         Process program =
                 new ProcessBuilder(command)

@@ -30,10 +30,10 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
     /** Checks that counters and events follow from the stored ballots. */
     void compareDerived(
             Collection<String> proposals, List<Ledger.Ballot> ballots, List<Event> events) {
-        counters(proposals, ballots);
-        mismatches.checked("ballots", ballots.size());
+        compareCounters(proposals, ballots);
+        mismatches.countChecked("ballots", ballots.size());
         List<String> effects = ballots.stream().flatMap(BallotComparison::effects).toList();
-        EventCount recorded = EventCount.of(ofThese(events, proposals), "ballot.recorded.v1");
+        EventCount recorded = EventCount.of(eventsOf(events, proposals), "ballot.recorded.v1");
         recorded.requireOnceEach(effects, mismatches);
         recorded.requireNoOthers(effects, mismatches);
     }
@@ -58,7 +58,7 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
         }
     }
 
-    private void counters(Collection<String> proposals, List<Ledger.Ballot> ballots) {
+    private void compareCounters(Collection<String> proposals, List<Ledger.Ballot> ballots) {
         Map<String, List<Ledger.Ballot>> byProposal =
                 ballots.stream().collect(Collectors.groupingBy(Ledger.Ballot::proposal));
         for (String proposal : proposals) {
@@ -78,7 +78,7 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
                     counted.values(),
                     recount.values());
         }
-        mismatches.checked("tallies", proposals.size());
+        mismatches.countChecked("tallies", proposals.size());
     }
 
     private static Ledger.Counter sum(Ledger.Counter one, Ledger.Counter other) {
@@ -92,7 +92,7 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
     }
 
     /** Keeps the events of these proposals; the log may also contain events of other runs. */
-    private static List<Event> ofThese(List<Event> events, Collection<String> proposals) {
+    private static List<Event> eventsOf(List<Event> events, Collection<String> proposals) {
         Set<String> these = Set.copyOf(proposals);
         return events.stream()
                 .filter(event -> these.contains(event.effect().split("/", 2)[0]))

@@ -31,9 +31,9 @@ record EventCount(String type, Map<String, Set<String>> idsByEffect, long record
             int times = idsByEffect.getOrDefault(effect, Set.of()).size();
             mismatches.require(times == 1, "%s for %s exists %d times", type, effect, times);
         }
-        mismatches.checked("events " + type, effects.size());
+        mismatches.countChecked("events " + type, effects.size());
         long different = idsByEffect.values().stream().mapToLong(Set::size).sum();
-        mismatches.checked("events delivered again", records - different);
+        mismatches.countChecked("events delivered again", records - different);
     }
 
     /** Reports every event whose effect is not stored. */

@@ -31,11 +31,11 @@ public final class EventLog {
             "SELECT (SELECT COUNT(*) FROM users.outbox) + (SELECT COUNT(*) FROM proposals.outbox) + (SELECT COUNT(*) FROM voting.outbox)";
 
     private final Map<String, Object> settings;
-    private final Map<TopicPartition, Long> begin;
+    private final Map<TopicPartition, Long> startOffsets;
 
-    private EventLog(Map<String, Object> settings, Map<TopicPartition, Long> begin) {
+    private EventLog(Map<String, Object> settings, Map<TopicPartition, Long> startOffsets) {
         this.settings = settings;
-        this.begin = begin;
+        this.startOffsets = startOffsets;
     }
 
     /** Starts at the current end of the log. */
@@ -67,7 +67,7 @@ public final class EventLog {
      *
      * @throws IllegalStateException when the outboxes are not empty within a minute
      */
-    public List<Event> sinceThen(Connection primary) {
+    public List<Event> awaitAllEvents(Connection primary) {
         if (!Await.until(RELAY_LIMIT, () -> Sql.on(primary).number(WAITING) == 0)) {
             throw new IllegalStateException(
                     "%d events are still in the outboxes a minute after the run"
@@ -85,7 +85,7 @@ public final class EventLog {
             Map<TopicPartition, Long> end = consumer.endOffsets(partitions);
             consumer.assign(partitions);
             partitions.forEach(
-                    partition -> consumer.seek(partition, begin.getOrDefault(partition, 0L)));
+                    partition -> consumer.seek(partition, startOffsets.getOrDefault(partition, 0L)));
             while (partitions.stream()
                     .anyMatch(partition ->
                             consumer.position(partition) < end.getOrDefault(partition, 0L))) {

@@ -11,21 +11,21 @@ import org.jspecify.annotations.Nullable;
  * them, but lists only the first ones.
  */
 final class Mismatches {
-    private static final int LISTED = 50;
+    private static final int MAX_LISTED = 50;
 
     private final Map<String, Long> checked = new TreeMap<>();
     private final List<String> mismatches = new ArrayList<>();
     private long count;
 
-    void checked(String what, long many) {
-        checked.merge(what, many, Long::sum);
+    void countChecked(String what, long amount) {
+        checked.merge(what, amount, Long::sum);
     }
 
     /** Records a mismatch if {@code holds} is false. */
     void require(boolean holds, String sentence, @Nullable Object... values) {
         if (!holds) {
             count++;
-            if (mismatches.size() < LISTED) {
+            if (mismatches.size() < MAX_LISTED) {
                 mismatches.add(sentence.formatted(values));
             }
         }

@@ -37,31 +37,31 @@ public final class Reconciler {
             Collection<String> proposals,
             List<RequestLine> writes) {
         switch (scenario) {
-            case REGISTRATION -> registrations(prefix, writes);
-            case PROPOSAL -> proposals(prefix, space, writes);
+            case REGISTRATION -> checkRegistrations(prefix, writes);
+            case PROPOSAL -> checkProposals(prefix, space, writes);
             case VOTING, VISITS ->
                     new BallotComparison(ledger, mismatches, writes).compare(proposals, events);
-            case UPLOAD -> files(space, writes);
-            case RETRIEVAL -> mismatches.checked("writes", writes.size());
+            case UPLOAD -> checkFiles(space, writes);
+            case RETRIEVAL -> mismatches.countChecked("writes", writes.size());
         }
         return mismatches.reconciliation();
     }
 
-    private void registrations(String prefix, List<RequestLine> writes) {
+    private void checkRegistrations(String prefix, List<RequestLine> writes) {
         List<Ledger.Account> accounts = ledger.accounts(prefix);
         new WriteAudit("account", writes, mismatches).compare(accounts);
-        onceEach("user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
+        requireOneEventEach("user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
     }
 
-    private void proposals(String prefix, String space, List<RequestLine> writes) {
-        List<Ledger.Proposal> there = ledger.proposals(prefix);
+    private void checkProposals(String prefix, String space, List<RequestLine> writes) {
+        List<Ledger.Proposal> stored = ledger.proposals(prefix);
         Map<String, Ledger.Proposal> byId =
-                there.stream().collect(Collectors.toMap(Ledger.Proposal::id, Function.identity()));
-        new WriteAudit("proposal", ofStep("draft", writes), mismatches).compare(there);
-        ofStep("publish", writes).forEach(write -> published(write, byId.get(write.id())));
-        onceEach(
+                stored.stream().collect(Collectors.toMap(Ledger.Proposal::id, Function.identity()));
+        new WriteAudit("proposal", ofStep("draft", writes), mismatches).compare(stored);
+        ofStep("publish", writes).forEach(write -> checkPublished(write, byId.get(write.id())));
+        requireOneEventEach(
                 "proposal.published.v1",
-                there.stream()
+                stored.stream()
                         .filter(Ledger.Proposal::published)
                         .map(Ledger.Proposal::id)
                         .toList());
@@ -74,7 +74,7 @@ public final class Reconciler {
                 numbers.proposals());
     }
 
-    private void published(RequestLine write, Ledger.@Nullable Proposal proposal) {
+    private void checkPublished(RequestLine write, Ledger.@Nullable Proposal proposal) {
         boolean published = proposal != null && proposal.published();
         mismatches.require(
                 published || !write.acknowledged(),
@@ -87,7 +87,7 @@ public final class Reconciler {
                 write.status());
     }
 
-    private void files(String space, List<RequestLine> writes) {
+    private void checkFiles(String space, List<RequestLine> writes) {
         List<Ledger.File> files = ledger.files(space);
         new WriteAudit("file", writes, mismatches).compare(files);
         long bytes = files.stream().mapToLong(Ledger.File::bytes).sum();
@@ -103,7 +103,7 @@ public final class Reconciler {
         return writes.stream().filter(write -> write.step().equals(step)).toList();
     }
 
-    private void onceEach(String type, Collection<String> effects) {
+    private void requireOneEventEach(String type, Collection<String> effects) {
         EventCount.of(events, type).requireOnceEach(effects, mismatches);
     }
 }

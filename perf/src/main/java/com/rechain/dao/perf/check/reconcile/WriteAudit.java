@@ -32,7 +32,7 @@ record WriteAudit(String kind, List<RequestLine> writes, Mismatches mismatches) 
                     found);
         }
         requireNoOthers(stored.stream().map(Ledger.Stored::content).toList(), RequestLine::content);
-        mismatches.checked(kind + "s", stored.size());
+        mismatches.countChecked(kind + "s", stored.size());
     }
 
     /** Reports each stored key that was never sent, or was sent only in refused writes. */

@@ -11,11 +11,11 @@ record CacheFigures(ObservationWindow window, String service) {
     private static final String GETS = "dao_cache_get_seconds_count";
     private static final String LOADS = "dao_cache_load_seconds_count";
 
-    void into(Map<String, Double> figures) {
+    void addTo(Map<String, Double> figures) {
         Set<String> caches = new TreeSet<>();
         window.sources(service)
                 .forEach(instance -> caches.addAll(window.labels(instance, GETS, "cache")));
-        caches.forEach(cache -> cache(cache, figures));
+        caches.forEach(cache -> addCache(cache, figures));
         ServiceFigures all = new ServiceFigures(window, service);
         double failed = all.sum("dao_redis_call_seconds_count", "outcome=failed");
         double calls = all.sum("dao_redis_call_seconds_count");
@@ -26,20 +26,20 @@ record CacheFigures(ObservationWindow window, String service) {
         figures.put(service + ".redis_failed", calls == 0 ? 0 : failed / calls);
     }
 
-    private void cache(String cache, Map<String, Double> figures) {
+    private void addCache(String cache, Map<String, Double> figures) {
         ServiceFigures all = new ServiceFigures(window, service);
-        String own = service + ".cache." + cache + ".";
+        String prefix = service + ".cache." + cache + ".";
         String label = "cache=" + cache;
         double gets = all.sum(GETS, label);
         double loads = all.sum(LOADS, label);
-        figures.put(own + "gets", gets / window.seconds());
-        figures.put(own + "hit", gets == 0 ? 0 : all.sum(GETS, label, "outcome=hit") / gets);
-        figures.put(own + "loaded", gets == 0 ? 0 : loads / gets);
-        figures.put(own + "loads", loads);
-        figures.put(own + "load_ms", 1e3 * all.mean("dao_cache_load_seconds", label));
-        figures.put(own + "kept_early", hitShare(window.first(THIRD), label));
-        figures.put(own + "kept_late", hitShare(window.last(THIRD), label));
-        figures.put(own + "size", all.peak("cache_size", "cache=dao." + cache));
+        figures.put(prefix + "gets", gets / window.seconds());
+        figures.put(prefix + "hit", gets == 0 ? 0 : all.sum(GETS, label, "outcome=hit") / gets);
+        figures.put(prefix + "loaded", gets == 0 ? 0 : loads / gets);
+        figures.put(prefix + "loads", loads);
+        figures.put(prefix + "load_ms", 1e3 * all.mean("dao_cache_load_seconds", label));
+        figures.put(prefix + "kept_early", hitShare(window.first(THIRD), label));
+        figures.put(prefix + "kept_late", hitShare(window.last(THIRD), label));
+        figures.put(prefix + "size", all.peak("cache_size", "cache=dao." + cache));
     }
 
     /** The share of reads that needed no load from the database. */

@@ -8,33 +8,33 @@ import java.util.Map;
 record DatabaseFigures(ObservationWindow window, double requests) {
     private static final List<String> SERVERS = List.of("primary", "replica");
 
-    void into(Map<String, Double> figures) {
+    void addTo(Map<String, Double> figures) {
         if (requests == 0) {
             return;
         }
         for (String server : SERVERS) {
             double seconds = window.seconds();
             double sent = window.delta(server, "rows_sent");
-            String own = server + ".";
-            figures.put(own + "cores", window.delta(server, "cpu_seconds") / seconds);
-            figures.put(own + "questions", window.delta(server, "questions") / requests);
-            figures.put(own + "scanned", window.delta(server, "handler_read_rnd_next") / requests);
+            String prefix = server + ".";
+            figures.put(prefix + "cores", window.delta(server, "cpu_seconds") / seconds);
+            figures.put(prefix + "questions", window.delta(server, "questions") / requests);
+            figures.put(prefix + "scanned", window.delta(server, "handler_read_rnd_next") / requests);
             figures.put(
-                    own + "scanned_per_s", window.delta(server, "handler_read_rnd_next") / seconds);
+                    prefix + "scanned_per_s", window.delta(server, "handler_read_rnd_next") / seconds);
             figures.put(
-                    own + "read_per_sent",
+                    prefix + "read_per_sent",
                     sent == 0 ? 0 : window.delta(server, "rows_read") / sent);
             figures.put(
-                    own + "lock_ms_per_s", window.delta(server, "innodb_row_lock_time") / seconds);
+                    prefix + "lock_ms_per_s", window.delta(server, "innodb_row_lock_time") / seconds);
             figures.put(
-                    own + "lock_waits", window.delta(server, "innodb_row_lock_waits") / seconds);
-            figures.put(own + "fsyncs", window.delta(server, "innodb_data_fsyncs") / seconds);
-            scans(server, figures);
+                    prefix + "lock_waits", window.delta(server, "innodb_row_lock_waits") / seconds);
+            figures.put(prefix + "fsyncs", window.delta(server, "innodb_data_fsyncs") / seconds);
+            addScans(server, figures);
         }
     }
 
     /** Adds the rows read per request from each table: in total, and without an index. */
-    private void scans(String server, Map<String, Double> figures) {
+    private void addScans(String server, Map<String, Double> figures) {
         for (String table : window.labels(server, "table_rows_read", "table")) {
             double read = window.delta(server, "table_rows_read", "table=" + table);
             double byIndex =

@@ -18,7 +18,7 @@ public final class DigestFigures {
 
     private DigestFigures() {}
 
-    public static void into(Map<String, Double> figures, Path run) {
+    public static void addTo(Map<String, Double> figures, Path run) {
         Path file = run.resolve(SUMMARY);
         if (!Files.isRegularFile(file)) {
             return;
@@ -31,14 +31,14 @@ public final class DigestFigures {
             time += digest.path("millis").asDouble();
         }
         for (JsonNode digest : summary.path("statements")) {
-            String own = "statement." + name(digest) + ".";
+            String prefix = "statement." + name(digest) + ".";
             double count = Math.max(1, digest.path("count").asDouble());
             double sent = Math.max(1, digest.path("rowsSent").asDouble());
-            figures.put(own + "per_request", count / requests);
+            figures.put(prefix + "per_request", count / requests);
             figures.put(
-                    own + "time_share", digest.path("millis").asDouble() / Math.max(1e-9, time));
-            figures.put(own + "examined_per_sent", digest.path("rowsExamined").asDouble() / sent);
-            figures.put(own + "without_index", digest.path("withoutIndex").asDouble() / count);
+                    prefix + "time_share", digest.path("millis").asDouble() / Math.max(1e-9, time));
+            figures.put(prefix + "examined_per_sent", digest.path("rowsExamined").asDouble() / sent);
+            figures.put(prefix + "without_index", digest.path("withoutIndex").asDouble() / count);
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 /** Compares the figures of a run with those of a healthy run. */
 public record FigureComparison(Figures run, Figures healthy) {
 
-    public double now(String name) {
+    public double current(String name) {
         return run.get(name);
     }
 
@@ -14,23 +14,23 @@ public record FigureComparison(Figures run, Figures healthy) {
     }
 
     /**
-     * Whether a figure is at least {@code times} the healthy one and exceeds it by {@code least}.
+     * Whether a figure is at least {@code factor} the healthy one and exceeds it by {@code minIncrease}.
      * The factor alone would flag tiny figures, and the difference alone would flag noise in large
      * ones.
      */
-    public boolean grew(String name, double times, double least) {
-        return now(name) >= times * healthy(name) && now(name) - healthy(name) >= least;
+    public boolean grew(String name, double factor, double minIncrease) {
+        return current(name) >= factor * healthy(name) && current(name) - healthy(name) >= minIncrease;
     }
 
     /** The figure divided by the threshold of {@link #grew}: 1 at the threshold. */
-    public double excess(String name, double times, double least) {
-        double threshold = Math.max(times * healthy(name), healthy(name) + least);
-        return now(name) / threshold;
+    public double excess(String name, double factor, double minIncrease) {
+        double threshold = Math.max(factor * healthy(name), healthy(name) + minIncrease);
+        return current(name) / threshold;
     }
 
     /** A figure as a line of text, with the healthy one if there is one. */
     public String sentence(String what, String name, String unit) {
-        String now = what + ": " + number(now(name)) + unit;
+        String now = what + ": " + number(current(name)) + unit;
         return healthy.has(name) ? now + " (healthy: " + number(healthy(name)) + unit + ")" : now;
     }
 

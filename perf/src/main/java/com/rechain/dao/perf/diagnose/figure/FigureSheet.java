@@ -24,8 +24,8 @@ public final class FigureSheet {
 
     public static Figures of(ObservationWindow window) {
         FigureSheet sheet = new FigureSheet(window);
-        sheet.host();
-        ServiceName.texts().forEach(sheet::service);
+        sheet.addHost();
+        ServiceName.texts().forEach(sheet::addService);
         double requests = sheet.of("gateway").sum(SERVED + "_count");
         LoadCurve.of(window)
                 .filter(law -> Double.isFinite(law.limit()))
@@ -33,11 +33,11 @@ public final class FigureSheet {
                     sheet.put("curve.contention", law.contention());
                     sheet.put("curve.limit", law.limit());
                 });
-        new DatabaseFigures(window, requests).into(sheet.figures);
+        new DatabaseFigures(window, requests).addTo(sheet.figures);
         return new Figures(sheet.figures);
     }
 
-    private void host() {
+    private void addHost() {
         double time = window.delta("machine", "cpu_seconds");
         put("host.cpu", time == 0 ? 0 : window.delta("machine", "cpu_busy_seconds") / time);
         put("host.processors", window.last("machine", "processors"));
@@ -48,33 +48,33 @@ public final class FigureSheet {
         put("redis.busy", window.delta("redis", "busy_micros") / 1e6 / seconds);
     }
 
-    private void service(String service) {
+    private void addService(String service) {
         ServiceFigures all = of(service);
         double requests = all.sum(SERVED + "_count");
         if (requests == 0) {
             return;
         }
-        String own = service + ".";
+        String prefix = service + ".";
         double heapGrowth = all.rise("jvm_memory_used_bytes", "area=heap") / 1_024;
-        put(own + "requests", requests / seconds);
-        put(own + "cpu_us", 1e6 * all.sum("cpu_seconds") / requests);
-        put(own + "cores", all.sum("cpu_seconds") / seconds);
-        put(own + "served_ms", 1e3 * all.mean(SERVED));
-        put(own + "throttled", all.highest("throttled_seconds") / seconds);
-        put(own + "alloc_kb", all.sum("jvm_gc_memory_allocated_bytes_total") / 1_024 / requests);
-        put(own + "gc", all.highest("jvm_gc_pause_seconds_sum") / seconds);
-        put(own + "heap_growth_kb", heapGrowth);
-        put(own + "heap_growth_kb_per_request", heapGrowth / requests);
-        put(own + "consumer_lag", all.peak("kafka_consumer_fetch_manager_records_lag_max"));
-        put(own + "replica_lag_s", all.average("dao_replica_lag_seconds"));
-        hop(service);
-        instances(service);
-        pools(all, requests);
-        new CacheFigures(window, service).into(figures);
+        put(prefix + "requests", requests / seconds);
+        put(prefix + "cpu_us", 1e6 * all.sum("cpu_seconds") / requests);
+        put(prefix + "cores", all.sum("cpu_seconds") / seconds);
+        put(prefix + "served_ms", 1e3 * all.mean(SERVED));
+        put(prefix + "throttled", all.maxGrowth("throttled_seconds") / seconds);
+        put(prefix + "alloc_kb", all.sum("jvm_gc_memory_allocated_bytes_total") / 1_024 / requests);
+        put(prefix + "gc", all.maxGrowth("jvm_gc_pause_seconds_sum") / seconds);
+        put(prefix + "heap_growth_kb", heapGrowth);
+        put(prefix + "heap_growth_kb_per_request", heapGrowth / requests);
+        put(prefix + "consumer_lag", all.peak("kafka_consumer_fetch_manager_records_lag_max"));
+        put(prefix + "replica_lag_s", all.average("dao_replica_lag_seconds"));
+        addHopTime(service);
+        addInstances(service);
+        addPools(all, requests);
+        new CacheFigures(window, service).addTo(figures);
     }
 
     /** Adds the time that the gateway waits for a service beyond the service's response time. */
-    private void hop(String service) {
+    private void addHopTime(String service) {
         String label = "service=" + service;
         double attempts = of("gateway").sum("dao_gateway_attempts_seconds_count", label);
         if (attempts > 0) {
@@ -83,36 +83,36 @@ public final class FigureSheet {
         }
     }
 
-    private void instances(String service) {
+    private void addInstances(String service) {
         List<String> instances = window.sources(service);
         if (instances.size() > 1) {
             for (String instance : instances) {
                 put(
                         service + ".instance." + instance + ".served_ms",
-                        1e3 * window.timed(instance, SERVED));
+                        1e3 * window.timerMean(instance, SERVED));
             }
         }
     }
 
-    private void pools(ServiceFigures all, double requests) {
-        pool(all, "primary", "datasource=default", requests);
-        pool(all, "replica", "datasource=replica", requests);
+    private void addPools(ServiceFigures all, double requests) {
+        addPool(all, "primary", "datasource=default", requests);
+        addPool(all, "replica", "datasource=replica", requests);
         double reads = all.sum("dao_reads_total");
         double primary = all.sum("dao_reads_total", "database=primary");
         put(all.service() + ".reads_at_primary", reads == 0 ? 0 : primary / reads);
     }
 
-    private void pool(ServiceFigures all, String database, String datasource, double requests) {
-        String own = all.service() + "." + database + ".";
+    private void addPool(ServiceFigures all, String database, String datasource, double requests) {
+        String prefix = all.service() + "." + database + ".";
         String label = "database=" + database;
         double taken = all.sum("agroal_acquire_count_total", datasource);
         double waited = all.sum("agroal_blocking_time_total_milliseconds", datasource);
-        put(own + "pool_wait_ms", taken == 0 ? 0 : waited / taken);
-        put(own + "pool_awaiting", all.average("agroal_awaiting_count", datasource));
-        put(own + "pool_size", all.peak("agroal_max_used_count", datasource));
-        put(own + "pool_active", all.average("agroal_active_count", datasource));
-        put(own + "statements", all.sum("dao_database_query_seconds_count", label) / requests);
-        put(own + "query_ms", 1e3 * all.mean("dao_database_query_seconds", label));
+        put(prefix + "pool_wait_ms", taken == 0 ? 0 : waited / taken);
+        put(prefix + "pool_awaiting", all.average("agroal_awaiting_count", datasource));
+        put(prefix + "pool_size", all.peak("agroal_max_used_count", datasource));
+        put(prefix + "pool_active", all.average("agroal_active_count", datasource));
+        put(prefix + "statements", all.sum("dao_database_query_seconds_count", label) / requests);
+        put(prefix + "query_ms", 1e3 * all.mean("dao_database_query_seconds", label));
     }
 
     private ServiceFigures of(String service) {

@@ -25,9 +25,9 @@ final class LoadCurve {
                         .map(LoadCurve::point)
                         .filter(point -> point.perSecond() > 0 && point.n() >= 1)
                         .toList();
-        double least = points.stream().mapToDouble(ScalabilityLaw.Point::n).min().orElse(1);
-        double most = points.stream().mapToDouble(ScalabilityLaw.Point::n).max().orElse(1);
-        return points.size() < MIN_SECONDS || most < SPREAD * least
+        double minConcurrency = points.stream().mapToDouble(ScalabilityLaw.Point::n).min().orElse(1);
+        double maxConcurrency = points.stream().mapToDouble(ScalabilityLaw.Point::n).max().orElse(1);
+        return points.size() < MIN_SECONDS || maxConcurrency < SPREAD * minConcurrency
                 ? Optional.empty()
                 : Optional.of(ScalabilityLaw.fit(points));
     }

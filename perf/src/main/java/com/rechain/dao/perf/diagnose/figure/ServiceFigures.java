@@ -14,7 +14,7 @@ record ServiceFigures(ObservationWindow window, String service) {
     }
 
     /** The growth of a counter at the instance where it grew most. */
-    double highest(String name) {
+    double maxGrowth(String name) {
         return window.sources(service).stream()
                 .mapToDouble(instance -> window.delta(instance, name))
                 .max()

@@ -16,14 +16,14 @@ public final class ApplicationRules {
      */
     public static Stream<Finding> leak(FigureComparison figures) {
         return Excess.grown(figures, ".heap_growth_kb", 3, 8 * 1_024)
-                .filter(service -> service.now(".heap_growth_kb_per_request") >= 2)
+                .filter(service -> service.current(".heap_growth_kb_per_request") >= 2)
                 .map(service ->
                         service.finding(
                                 Cause.MEMORY_LEAK,
-                                service.show(
+                                service.evidenceLine(
                                         "growth of the memory left after collections, in %s",
                                         ".heap_growth_kb", " KB"),
-                                service.show(
+                                service.evidenceLine(
                                         "growth for each request",
                                         ".heap_growth_kb_per_request",
                                         " KB")));
@@ -38,10 +38,10 @@ public final class ApplicationRules {
                 .map(service ->
                         service.finding(
                                 Cause.ALLOCATION_STORM,
-                                service.show(
+                                service.evidenceLine(
                                         "memory allocated per request of %s", ".alloc_kb", " KB"),
-                                service.show("share of the time in garbage collections", ".gc", ""),
-                                service.show("CPU per request", ".cpu_us", " us")));
+                                service.evidenceLine("share of the time in garbage collections", ".gc", ""),
+                                service.evidenceLine("CPU per request", ".cpu_us", " us")));
     }
 
     /**
@@ -54,9 +54,9 @@ public final class ApplicationRules {
                 .map(service ->
                         service.finding(
                                 Cause.CPU_IN_HANDLER,
-                                service.show("CPU per request of %s", ".cpu_us", " us"),
-                                service.show("CPU used", ".cores", " cores"),
-                                service.show("share of the time in garbage collections", ".gc", ""),
-                                service.show("its response time", ".served_ms", " ms")));
+                                service.evidenceLine("CPU per request of %s", ".cpu_us", " us"),
+                                service.evidenceLine("CPU used", ".cores", " cores"),
+                                service.evidenceLine("share of the time in garbage collections", ".gc", ""),
+                                service.evidenceLine("its response time", ".served_ms", " ms")));
     }
 }

@@ -17,16 +17,16 @@ public final class CacheRule implements Rule {
     /** With fewer reads per second, the figures are too noisy to judge. */
     private static final double MIN_READS = 5;
 
-    private static final double LOST = 0.3;
+    private static final double MIN_HIT_RATE_DROP = 0.3;
     private static final double MIN_LOADED_SHARE = 0.4;
-    private static final double EARLY_LOST = 0.1;
+    private static final double MIN_HIT_RATE_RISE = 0.1;
     private static final double DEVIATIONS = 3;
     private static final double USUALLY_KEPT = 0.5;
 
     @Override
     public Stream<Finding> findings(FigureComparison figures) {
         return figures.run().between("", ".gets").stream()
-                .filter(cache -> figures.now(cache + ".gets") >= MIN_READS)
+                .filter(cache -> figures.current(cache + ".gets") >= MIN_READS)
                 .filter(cache -> figures.healthy().has(cache + ".hit"))
                 .flatMap(cache ->
                         cause(figures, cache)
@@ -35,19 +35,19 @@ public final class CacheRule implements Rule {
     }
 
     private static Optional<Cause> cause(FigureComparison figures, String cache) {
-        double hit = figures.now(cache + ".hit");
+        double hit = figures.current(cache + ".hit");
         double expected = figures.healthy(cache + ".hit");
-        double late = figures.now(cache + ".kept_late");
-        double early = figures.now(cache + ".kept_early");
-        if (expected - hit >= LOST && figures.now(cache + ".loaded") >= MIN_LOADED_SHARE) {
+        double late = figures.current(cache + ".kept_late");
+        double early = figures.current(cache + ".kept_early");
+        if (expected - hit >= MIN_HIT_RATE_DROP && figures.current(cache + ".loaded") >= MIN_LOADED_SHARE) {
             return Optional.of(Cause.CACHE_TTL);
         }
-        if (expected - hit >= LOST && expected >= LOST && late - early < EARLY_LOST) {
+        if (expected - hit >= MIN_HIT_RATE_DROP && expected >= MIN_HIT_RATE_DROP && late - early < MIN_HIT_RATE_RISE) {
             return Optional.of(Cause.CACHE_OFF);
         }
         // Entries that live less than a second, such as tallies, never become warm.
         boolean isUsuallyKept = figures.healthy(cache + ".kept_late") >= USUALLY_KEPT;
-        return isUsuallyKept && late - early >= leastRise(figures, cache)
+        return isUsuallyKept && late - early >= minRise(figures, cache)
                 ? Optional.of(Cause.CACHE_COLD)
                 : Optional.empty();
     }
@@ -57,22 +57,22 @@ public final class CacheRule implements Rule {
      * rise in a healthy run, and three standard deviations of the difference, which matters with
      * few reads.
      */
-    private static double leastRise(FigureComparison figures, String cache) {
-        double reads = Math.max(1, figures.now(cache + ".gets") * figures.now("seconds") / 3);
-        double kept = (figures.now(cache + ".kept_early") + figures.now(cache + ".kept_late")) / 2;
+    private static double minRise(FigureComparison figures, String cache) {
+        double reads = Math.max(1, figures.current(cache + ".gets") * figures.current("seconds") / 3);
+        double kept = (figures.current(cache + ".kept_early") + figures.current(cache + ".kept_late")) / 2;
         double chance = DEVIATIONS * Math.sqrt(2 * kept * (1 - kept) / reads);
         double usual =
                 figures.healthy(cache + ".kept_late") - figures.healthy(cache + ".kept_early");
-        return Math.max(EARLY_LOST, Math.max(chance, 2 * usual));
+        return Math.max(MIN_HIT_RATE_RISE, Math.max(chance, 2 * usual));
     }
 
     private static Finding finding(FigureComparison figures, String cache, Cause cause) {
         double lost =
-                Math.max(figures.healthy(cache + ".hit") - figures.now(cache + ".hit"), EARLY_LOST);
+                Math.max(figures.healthy(cache + ".hit") - figures.current(cache + ".hit"), MIN_HIT_RATE_RISE);
         return new Finding(
                 cause,
                 cache,
-                lost / EARLY_LOST * Math.sqrt(figures.now(cache + ".gets") / MIN_READS),
+                lost / MIN_HIT_RATE_RISE * Math.sqrt(figures.current(cache + ".gets") / MIN_READS),
                 List.of(
                         figures.sentence(
                                 "share of reads of " + cache + " answered in the process",

@@ -19,17 +19,17 @@ public final class DatabaseRules {
      */
     public static Stream<Finding> missingIndex(FigureComparison figures) {
         return Excess.grown(figures, ".scanned", 10, 100)
-                .filter(server -> server.now(".scanned_per_s") >= 5_000)
+                .filter(server -> server.current(".scanned_per_s") >= 5_000)
                 .map(server ->
                         server.findingAt(
                                 table(figures, server.subject()),
                                 Cause.MISSING_INDEX,
-                                server.show(
+                                server.evidenceLine(
                                         "rows read without an index per request, on the %s",
                                         ".scanned", ""),
-                                server.show(
+                                server.evidenceLine(
                                         "rows read for each row returned", ".read_per_sent", ""),
-                                server.show("CPU used by the database", ".cores", " cores")));
+                                server.evidenceLine("CPU used by the database", ".cores", " cores")));
     }
 
     /**
@@ -42,9 +42,9 @@ public final class DatabaseRules {
                 .map(pool ->
                         pool.finding(
                                 Cause.N_PLUS_ONE,
-                                pool.show("statements per request of %s", ".statements", ""),
-                                pool.show("average time of a statement", ".query_ms", " ms"),
-                                pool.show("connections in use on average", ".pool_active", "")));
+                                pool.evidenceLine("statements per request of %s", ".statements", ""),
+                                pool.evidenceLine("average time of a statement", ".query_ms", " ms"),
+                                pool.evidenceLine("connections in use on average", ".pool_active", "")));
     }
 
     /**
@@ -57,11 +57,11 @@ public final class DatabaseRules {
                 .map(server ->
                         server.finding(
                                 Cause.ROW_LOCK_HOTSPOT,
-                                server.show(
+                                server.evidenceLine(
                                         "waiting time for row locks per second",
                                         ".lock_ms_per_s",
                                         " ms"),
-                                server.show("waits for a row lock per second", ".lock_waits", ""),
+                                server.evidenceLine("waits for a row lock per second", ".lock_waits", ""),
                                 figures.sentence(
                                         "response time of voting-service",
                                         "voting-service.served_ms",
@@ -78,11 +78,11 @@ public final class DatabaseRules {
                 .map(pool ->
                         pool.finding(
                                 Cause.POOL_TOO_SMALL,
-                                pool.show(
+                                pool.evidenceLine(
                                         "average wait for a connection of %s",
                                         ".pool_wait_ms", " ms"),
-                                pool.show("most connections in use at once", ".pool_size", ""),
-                                pool.show("threads waiting on average", ".pool_awaiting", ""),
+                                pool.evidenceLine("most connections in use at once", ".pool_size", ""),
+                                pool.evidenceLine("threads waiting on average", ".pool_awaiting", ""),
                                 queue(pool)));
     }
 
@@ -91,22 +91,22 @@ public final class DatabaseRules {
         return figures.run().between(scans, "").stream()
                 .max(
                         Comparator.comparingDouble(table ->
-                                figures.now(scans + table) - figures.healthy(scans + table)))
+                                figures.current(scans + table) - figures.healthy(scans + table)))
                 .orElse(server);
     }
 
     private static String queue(Excess pool) {
-        int size = Math.max(1, (int) pool.now(".pool_size"));
-        double load = Math.min(pool.now(".pool_active"), 0.99 * size);
-        ErlangC now = new ErlangC(size, load);
+        int size = Math.max(1, (int) pool.current(".pool_size"));
+        double load = Math.min(pool.current(".pool_active"), 0.99 * size);
+        ErlangC current = new ErlangC(size, load);
         ErlangC larger = new ErlangC(2 * size, load);
         return String.format(
                 Locale.ROOT,
                 "M/M/c, %.2f busy: with %d connections %s of the requests wait, with %d %s",
                 load,
                 size,
-                FigureComparison.percent(now.waits()),
+                FigureComparison.percent(current.waitProbability()),
                 2 * size,
-                FigureComparison.percent(larger.waits()));
+                FigureComparison.percent(larger.waitProbability()));
     }
 }

@@ -25,31 +25,31 @@ public final class DigestRule implements Rule {
     }
 
     private static List<Finding> findings(FigureComparison figures, String statement) {
-        String own = "statement." + statement + ".";
+        String prefix = "statement." + statement + ".";
         List<String> evidence =
                 List.of(
                         figures.sentence(
                                 "share of the time of all expensive statements",
-                                own + "time_share",
+                                prefix + "time_share",
                                 ""),
                         figures.sentence(
                                 "rows examined for each row returned",
-                                own + "examined_per_sent",
+                                prefix + "examined_per_sent",
                                 ""),
                         figures.sentence(
                                 "share of its executions without an index",
-                                own + "without_index",
+                                prefix + "without_index",
                                 ""),
-                        figures.sentence("times sent per request", own + "per_request", ""));
+                        figures.sentence("times sent per request", prefix + "per_request", ""));
         List<Finding> findings = new ArrayList<>();
-        double examined = figures.now(own + "examined_per_sent");
-        if (figures.now(own + "time_share") >= SHARE
+        double examined = figures.current(prefix + "examined_per_sent");
+        if (figures.current(prefix + "time_share") >= SHARE
                 && examined >= EXAMINED
-                && figures.now(own + "without_index") >= MIN_SHARE_WITHOUT_INDEX) {
+                && figures.current(prefix + "without_index") >= MIN_SHARE_WITHOUT_INDEX) {
             findings.add(
                     new Finding(Cause.MISSING_INDEX, statement, examined / EXAMINED, evidence));
         }
-        double sent = figures.now(own + "per_request");
+        double sent = figures.current(prefix + "per_request");
         if (sent >= PER_REQUEST) {
             findings.add(new Finding(Cause.N_PLUS_ONE, statement, sent / PER_REQUEST, evidence));
         }

@@ -14,32 +14,32 @@ import java.util.stream.Stream;
 record Excess(FigureComparison figures, String subject, double factor) {
     /** Finds the subjects for which {@link FigureComparison#grew} is true. */
     static Stream<Excess> grown(
-            FigureComparison figures, String figure, double times, double least) {
+            FigureComparison figures, String figure, double times, double minIncrease) {
         return figures.run().between("", figure).stream()
-                .filter(one -> figures.grew(one + figure, times, least))
-                .map(one -> new Excess(figures, one, figures.excess(one + figure, times, least)));
+                .filter(one -> figures.grew(one + figure, times, minIncrease))
+                .map(one -> new Excess(figures, one, figures.excess(one + figure, times, minIncrease)));
     }
 
     /** Like {@link #grown}, but skips subjects that have no healthy figure to compare with. */
     static Stream<Excess> overHealthy(
-            FigureComparison figures, String figure, double times, double least) {
-        return grown(figures, figure, times, least)
+            FigureComparison figures, String figure, double times, double minIncrease) {
+        return grown(figures, figure, times, minIncrease)
                 .filter(one -> figures.healthy().has(one.subject + figure));
     }
 
     /** Finds the subjects whose figure reaches an absolute limit. */
     static Stream<Excess> over(FigureComparison figures, String figure, double limit) {
         return figures.run().between("", figure).stream()
-                .map(one -> new Excess(figures, one, figures.now(one + figure) / limit))
+                .map(one -> new Excess(figures, one, figures.current(one + figure) / limit))
                 .filter(one -> one.factor >= 1);
     }
 
-    double now(String figure) {
-        return figures.now(subject + figure);
+    double current(String figure) {
+        return figures.current(subject + figure);
     }
 
     /** A line of evidence; {@code %s} in the label stands for the subject. */
-    String show(String label, String figure, String unit) {
+    String evidenceLine(String label, String figure, String unit) {
         return figures.sentence(label.formatted(subject), subject + figure, unit);
     }
 

@@ -23,9 +23,9 @@ public final class InfrastructureRules {
                                         .formatted(
                                                 service.subject(),
                                                 FigureComparison.percent(
-                                                        service.now(".throttled"))),
-                                service.show("CPU used", ".cores", " cores"),
-                                service.show("its response time", ".served_ms", " ms")));
+                                                        service.current(".throttled"))),
+                                service.evidenceLine("CPU used", ".cores", " cores"),
+                                service.evidenceLine("its response time", ".served_ms", " ms")));
     }
 
     /**
@@ -38,10 +38,10 @@ public final class InfrastructureRules {
                         service.findingAt(
                                 "gateway to " + service.subject(),
                                 Cause.NETWORK_DELAY,
-                                service.show(
+                                service.evidenceLine(
                                         "waiting time of the gateway beyond the response time of %s",
                                         ".hop_ms", " ms"),
-                                service.show("response time of the service", ".served_ms", " ms"),
+                                service.evidenceLine("response time of the service", ".served_ms", " ms"),
                                 figures.sentence("processors busy", "host.cpu", "")));
     }
 
@@ -56,8 +56,8 @@ public final class InfrastructureRules {
                         service.findingAt(
                                 "replica",
                                 Cause.REPLICA_BEHIND,
-                                service.show("replica lag, measured by %s", ".replica_lag_s", " s"),
-                                service.show(
+                                service.evidenceLine("replica lag, measured by %s", ".replica_lag_s", " s"),
+                                service.evidenceLine(
                                         "share of its reads on the primary",
                                         ".reads_at_primary",
                                         ""),
@@ -71,7 +71,7 @@ public final class InfrastructureRules {
                 .map(service ->
                         service.finding(
                                 Cause.CONSUMERS_BEHIND,
-                                service.show(
+                                service.evidenceLine(
                                         "largest number of events that %s is behind",
                                         ".consumer_lag", "")));
     }

@@ -25,16 +25,16 @@ public final class InstanceRule implements Rule {
         String prefix = service + ".instance.";
         List<String> instances =
                 figures.run().between(prefix, ".served_ms").stream()
-                        .filter(instance -> figures.now(prefix + instance + ".served_ms") > 0)
+                        .filter(instance -> figures.current(prefix + instance + ".served_ms") > 0)
                         .sorted(
                                 Comparator.comparingDouble(
-                                        instance -> figures.now(prefix + instance + ".served_ms")))
+                                        instance -> figures.current(prefix + instance + ".served_ms")))
                         .toList();
         if (instances.size() < 2) {
             return Stream.empty();
         }
-        double quickest = figures.now(prefix + instances.getFirst() + ".served_ms");
-        double slowest = figures.now(prefix + instances.getLast() + ".served_ms");
+        double quickest = figures.current(prefix + instances.getFirst() + ".served_ms");
+        double slowest = figures.current(prefix + instances.getLast() + ".served_ms");
         if (slowest < MIN_RATIO * quickest || slowest - quickest < MIN_MILLIS) {
             return Stream.empty();
         }

@@ -22,12 +22,12 @@ public final class MachineRule implements Rule {
     }
 
     private static Stream<Finding> processors(FigureComparison figures) {
-        double busy = figures.now("host.cpu");
+        double busy = figures.current("host.cpu");
         // If the CPUs are as busy in a healthy run, the machine is shared and nothing has changed.
         if (busy < BUSY || !figures.grew("host.cpu", 1, DIFFERENCE)) {
             return Stream.empty();
         }
-        int processors = Math.max(1, (int) figures.now("host.processors"));
+        int processors = Math.max(1, (int) figures.current("host.processors"));
         double wait = new ErlangC(processors, Math.min(0.99, busy) * processors).meanWait();
         return Stream.of(
                 new Finding(
@@ -49,19 +49,19 @@ public final class MachineRule implements Rule {
     private static String curve(FigureComparison figures) {
         return figures.run().has("curve.limit")
                 ? "scalability law fitted to the run: at most %s/s at any load"
-                        .formatted(FigureComparison.number(figures.now("curve.limit")))
+                        .formatted(FigureComparison.number(figures.current("curve.limit")))
                 : "the rate varied too little to fit a scalability law";
     }
 
     private static Stream<Finding> disk(FigureComparison figures) {
-        if (!figures.grew("host.disk", 1.5, 0.2) || figures.now("host.disk") < BUSY) {
+        if (!figures.grew("host.disk", 1.5, 0.2) || figures.current("host.disk") < BUSY) {
             return Stream.empty();
         }
         return Stream.of(
                 new Finding(
                         Cause.DISK_BUSY,
                         "machine",
-                        figures.now("host.disk") / BUSY,
+                        figures.current("host.disk") / BUSY,
                         List.of(
                                 figures.sentence(
                                         "share of the time that the busiest disk worked",

@@ -52,7 +52,7 @@ public final class RedisRule implements Rule {
     }
 
     private static boolean isSlow(FigureComparison figures, String service) {
-        return figures.now(service + ".redis_calls") >= MIN_CALLS
+        return figures.current(service + ".redis_calls") >= MIN_CALLS
                 && figures.grew(service + ".redis_ms", MIN_RATIO, MIN_MILLIS);
     }
 }

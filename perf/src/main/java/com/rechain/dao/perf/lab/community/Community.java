@@ -34,7 +34,7 @@ public final class Community {
     public static Community create(ApiClient anonymous, String prefix, int voters) {
         Space space = Space.create(anonymous, prefix, "Load lab " + prefix);
         Community community = new Community(anonymous, space);
-        community.members.addAll(space.members(voters));
+        community.members.addAll(space.registerMembers(voters));
         community.signedIn = Instant.now();
         return community;
     }
@@ -47,7 +47,7 @@ public final class Community {
      * Creates another space, which the first {@code count} members join. Each upload test needs its
      * own, because a space has a storage quota.
      */
-    public UUID anotherSpace(String slug, int count) {
+    public UUID createAnotherSpace(String slug, int count) {
         voters(count);
         Space another = Space.create(anonymous, slug, "Load lab " + slug);
         another.join(members.subList(0, count));
@@ -78,7 +78,7 @@ public final class Community {
      * Starts a session for each of the first {@code count} members, and completes a vote in a new
      * space.
      */
-    public VisitData forVisits(String slug, int count) {
+    public VisitData prepareVisits(String slug, int count) {
         Space small = Space.create(anonymous, slug, "Load lab " + slug);
         Map<String, Object> draft = small.draft("A vote that is decided");
         // With these rules, the ballot of the only member ends the vote.
@@ -95,11 +95,11 @@ public final class Community {
         cast(new Voter(small.owner().id(), small.owner().accessToken()), decided);
         Space.awaitReadable(
                 anonymous, "/api/v1/proposals/" + decided + "/result", Duration.ofMinutes(2));
-        List<String> cookies = Parallel.map(members.subList(0, count), this::cookie);
+        List<String> cookies = Parallel.map(members.subList(0, count), this::signInForCookie);
         return new VisitData(space.slug(), decided, cookies);
     }
 
-    private String cookie(SignedIn member) {
+    private String signInForCookie(SignedIn member) {
         return anonymous
                 .post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .orFail()
@@ -121,10 +121,10 @@ public final class Community {
     /** Casts {@code count} votes on proposals that no test uses. */
     public void castPriorVotes(int count, int voters) {
         List<Voter> casting = voters(voters);
-        List<UUID> on = openProposals((count + voters - 1) / voters, "Earlier votes");
+        List<UUID> proposals = openProposals((count + voters - 1) / voters, "Earlier votes");
         Parallel.map(
                 IntStream.range(0, count).boxed().toList(),
-                n -> cast(casting.get(n % voters), on.get(n / voters)));
+                n -> cast(casting.get(n % voters), proposals.get(n / voters)));
     }
 
     private Map<String, Object> draft(int number, String topic) {

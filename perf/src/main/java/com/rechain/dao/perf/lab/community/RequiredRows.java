@@ -12,14 +12,14 @@ public final class RequiredRows {
     /**
      * @throws UsageException when there are too few; the message says how to create them
      */
-    public static void require(Platform platform, LoadCase cell) {
-        var rows = cell.data().rows();
-        require(platform, cell, "users.account", rows.users());
-        require(platform, cell, "proposals.proposal", rows.proposals());
-        require(platform, cell, "voting.ballot", rows.votes());
+    public static void require(Platform platform, LoadCase loadCase) {
+        var rows = loadCase.data().rows();
+        require(platform, loadCase, "users.account", rows.users());
+        require(platform, loadCase, "proposals.proposal", rows.proposals());
+        require(platform, loadCase, "voting.ballot", rows.votes());
     }
 
-    private static void require(Platform platform, LoadCase cell, String table, long wanted) {
+    private static void require(Platform platform, LoadCase loadCase, String table, long wanted) {
         long rows =
                 wanted == 0
                         ? 0
@@ -27,7 +27,7 @@ public final class RequiredRows {
         if (rows < wanted) {
             throw new UsageException(
                     "%s at scale %s needs %d rows in %s, but there are %d: run ./dao up and ./dao perf seed, then this test with --url."
-                            .formatted(cell.name(), cell.scale().text(), wanted, table, rows));
+                            .formatted(loadCase.name(), loadCase.scale().text(), wanted, table, rows));
         }
     }
 }

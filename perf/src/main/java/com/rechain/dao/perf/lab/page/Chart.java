@@ -26,7 +26,7 @@ final class Chart {
     private final double seconds;
     private final int marked;
     private final List<Line> lines = new ArrayList<>();
-    private double least;
+    private double minTop;
 
     record Line(Series series, int colour, boolean dashed) {}
 
@@ -55,7 +55,7 @@ final class Chart {
 
     /** Makes the scale reach at least {@code value}. */
     Chart upTo(double value) {
-        least = value;
+        minTop = value;
         return this;
     }
 
@@ -105,7 +105,7 @@ final class Chart {
     private double top() {
         double highest =
                 Math.max(
-                        least,
+                        minTop,
                         lines.stream().mapToDouble(line -> line.series().max()).max().orElse(1));
         if (highest <= 0) {
             return 1;

@@ -36,32 +36,32 @@ final class Charts {
         all.add(chart("Latency, milliseconds", Charts::latency));
         all.add(chart("Unsuccessful responses, by status", Charts::errors));
         all.add(chart("Machine, % busy", Charts::machine).upTo(PERCENT));
-        all.add(chart("Processors by process", seen -> busiest(seen.resources().processors())));
-        all.add(chart("Memory by process, MB", seen -> busiest(seen.resources().resident())));
+        all.add(chart("Processors by process", data -> busiest(data.resources().processors())));
+        all.add(chart("Memory by process, MB", data -> busiest(data.resources().resident())));
         all.add(
                 chart(
                                 "Memory of the machine, %",
-                                seen -> List.of(named("in use", seen.resources().memoryPercent())))
+                                data -> List.of(named("in use", data.resources().memoryPercent())))
                         .upTo(PERCENT));
         all.add(
                 chart(
                         "Disk and loopback, MB per second",
-                        seen ->
+                        data ->
                                 List.of(
-                                        seen.resources().diskWritten(),
-                                        seen.resources().loopback())));
-        all.add(chart("Database pools, % in use", seen -> seen.resources().pools()).upTo(PERCENT));
-        all.add(chart("Database, per second", seen -> seen.resources().database()));
+                                        data.resources().diskWritten(),
+                                        data.resources().loopback())));
+        all.add(chart("Database pools, % in use", data -> data.resources().pools()).upTo(PERCENT));
+        all.add(chart("Database, per second", data -> data.resources().database()));
         all.add(
                 chart(
                         "Cache misses, %",
-                        seen ->
+                        data ->
                                 List.of(
                                         named(
                                                 "loaded from a database",
-                                                seen.resources().cacheMissPercent()))));
-        all.add(chart("Garbage collection, % of the time", seen -> seen.resources().collections()));
-        all.add(chart("Queues and lag", seen -> lags(seen.resources())));
+                                                data.resources().cacheMissPercent()))));
+        all.add(chart("Garbage collection, % of the time", data -> data.resources().collections()));
+        all.add(chart("Queues and lag", data -> lags(data.resources())));
         all.removeIf(Chart::isEmpty);
         return all;
     }
@@ -75,8 +75,8 @@ final class Charts {
         return chart.with(series.apply(run), false);
     }
 
-    private static List<Series> throughput(RunData seen) {
-        LoadCase cell = seen.summary().cell();
+    private static List<Series> throughput(RunData data) {
+        LoadCase cell = data.summary().cell();
         List<Point> due =
                 IntStream.range(0, cell.seconds())
                         .mapToObj(second -> new Point(second, cell.intendedIn(second)))
@@ -84,33 +84,33 @@ final class Charts {
         // The last line is drawn on top.
         return List.of(
                 new Series("due", "/s", due),
-                seen.load().perSecond("sent", slot -> cell.scenario().leads(slot.step())),
-                seen.load().goodput());
+                data.load().perSecond("sent", slot -> cell.scenario().leads(slot.step())),
+                data.load().goodput());
     }
 
-    private static List<Series> latency(RunData seen) {
+    private static List<Series> latency(RunData data) {
         return List.of(
-                seen.load().percentile("median", 50),
-                seen.load().percentile("95th percentile", 95),
-                seen.load().percentile("99th percentile", 99));
+                data.load().percentile("median", 50),
+                data.load().percentile("95th percentile", 95),
+                data.load().percentile("99th percentile", 99));
     }
 
-    private static List<Series> errors(RunData seen) {
-        return seen.load().statuses().keySet().stream()
+    private static List<Series> errors(RunData data) {
+        return data.load().statuses().keySet().stream()
                 .filter(status -> !RequestCounts.good(new Slot(0, "", status)))
                 .map(status ->
-                        seen.load()
+                        data.load()
                                 .perSecond(
                                         status == 0 ? "no answer" : Integer.toString(status),
                                         slot -> slot.status() == status))
                 .toList();
     }
 
-    private static List<Series> machine(RunData seen) {
+    private static List<Series> machine(RunData data) {
         return List.of(
-                named("processors", seen.resources().cpuPercent()),
-                named("disk", seen.resources().diskPercent()),
-                named("network", seen.resources().networkPercent()));
+                named("processors", data.resources().cpuPercent()),
+                named("disk", data.resources().diskPercent()),
+                named("network", data.resources().networkPercent()));
     }
 
     /** Leaves out lines that are always zero. */

@@ -48,7 +48,7 @@ public final class ReportCommand implements PerfCommand {
         RunSummary summary = folder.summary();
         Charts.RunData before = null;
         if (earlier != null) {
-            before = seen(earlier);
+            before = readRunData(earlier);
             if (!before.summary().cell().name().equals(summary.cell().name())) {
                 throw new UsageException(
                         "%s and %s are different tests and cannot be compared."
@@ -67,10 +67,10 @@ public final class ReportCommand implements PerfCommand {
                 page,
                 PageTemplate.render(
                         new RunPage(
-                                seen(folder), before, DiagnoseCommand.diagnosis(folder.path()))));
+                                readRunData(folder), before, DiagnoseCommand.diagnosis(folder.path()))));
     }
 
-    private static Charts.RunData seen(RunFolder folder) {
+    private static Charts.RunData readRunData(RunFolder folder) {
         RunSummary summary = folder.summary();
         return new Charts.RunData(
                 summary, folder.load(summary), new ResourceSeries(folder.observations(summary)));

@@ -25,9 +25,9 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return count(slot -> scenario.leads(slot.step()));
     }
 
-    public long count(Predicate<Slot> which) {
+    public long count(Predicate<Slot> filter) {
         return slots.entrySet().stream()
-                .filter(entry -> which.test(entry.getKey()))
+                .filter(entry -> filter.test(entry.getKey()))
                 .mapToLong(entry -> entry.getValue().getTotalCount())
                 .sum();
     }
@@ -40,11 +40,11 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return statuses;
     }
 
-    /** The latencies of successful requests that match {@code which}. */
-    public Histogram latency(Predicate<Slot> which) {
+    /** The latencies of successful requests that match {@code filter}. */
+    public Histogram latency(Predicate<Slot> filter) {
         Histogram all = new Histogram(2);
         for (Map.Entry<Slot, Histogram> entry : slots.entrySet()) {
-            if (good(entry.getKey()) && which.test(entry.getKey())) {
+            if (good(entry.getKey()) && filter.test(entry.getKey())) {
                 all.add(entry.getValue());
             }
         }
@@ -55,8 +55,8 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
     public Series percentile(String name, double percent) {
         List<Point> points = new ArrayList<>();
         for (int second = 0; second < seconds(); second++) {
-            int now = second;
-            Histogram latency = latency(slot -> slot.second() == now);
+            int current = second;
+            Histogram latency = latency(slot -> slot.second() == current);
             if (latency.getTotalCount() > 0) {
                 points.add(new Point(second, latency.getValueAtPercentile(percent) / 1e3));
             }
@@ -65,11 +65,11 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
     }
 
     /** The number of matching requests sent in each second. */
-    public Series perSecond(String name, Predicate<Slot> which) {
+    public Series perSecond(String name, Predicate<Slot> filter) {
         List<Point> points = new ArrayList<>();
         for (int second = 0; second < seconds(); second++) {
-            int now = second;
-            points.add(new Point(second, count(slot -> slot.second() == now && which.test(slot))));
+            int current = second;
+            points.add(new Point(second, count(slot -> slot.second() == current && filter.test(slot))));
         }
         return new Series(name, "/s", points);
     }

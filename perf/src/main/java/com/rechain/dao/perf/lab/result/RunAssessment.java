@@ -13,30 +13,30 @@ import java.util.List;
  * Both are in {@code perf/scenarios.yaml}.
  */
 public final class RunAssessment {
-    private final LoadCase cell;
+    private final LoadCase loadCase;
     private final Bands bands;
 
-    public RunAssessment(LoadCase cell, Bands bands) {
-        this.cell = cell;
+    public RunAssessment(LoadCase loadCase, Bands bands) {
+        this.loadCase = loadCase;
         this.bands = bands;
     }
 
     /** All verdicts: first for the common limits, then for the goals of this test. */
     public List<Verdict> verdicts(RequestCounts load, ResourceSeries resources) {
         List<Verdict> verdicts = new ArrayList<>();
-        double p95 = leading(load, 95);
+        double p95 = mainStepMillis(load, 95);
         verdicts.add(
                 Verdict.band(
-                        "p95 latency", "ms", p95, required(bands.latency().get(cell.scenario()))));
+                        "p95 latency", "ms", p95, required(bands.latency().get(loadCase.scenario()))));
         verdicts.add(resource("errorPercent", "%", errorPercent(load)));
-        during(verdicts, "cpuPercent", resources.cpuPercent());
-        during(verdicts, "memoryPercent", resources.memoryPercent());
-        during(verdicts, "diskPercent", resources.diskPercent());
-        during(verdicts, "networkPercent", resources.networkPercent());
+        addMeanVerdict(verdicts, "cpuPercent", resources.cpuPercent());
+        addMeanVerdict(verdicts, "memoryPercent", resources.memoryPercent());
+        addMeanVerdict(verdicts, "diskPercent", resources.diskPercent());
+        addMeanVerdict(verdicts, "networkPercent", resources.networkPercent());
         verdicts.add(
-                resource("databaseConnections", "", run(resources.databaseConnections()).max()));
-        during(verdicts, "cacheMissPercent", resources.cacheMissPercent());
-        goals(verdicts, load, resources);
+                resource("databaseConnections", "", withinRun(resources.databaseConnections()).max()));
+        addMeanVerdict(verdicts, "cacheMissPercent", resources.cacheMissPercent());
+        addGoalVerdicts(verdicts, load, resources);
         return verdicts;
     }
 
@@ -50,55 +50,55 @@ public final class RunAssessment {
     public long errors(RequestCounts load) {
         return load.count(slot ->
                 !RequestCounts.good(slot)
-                        && !(cell.type().mayBeRefused() && RequestCounts.turnedAway(slot)));
+                        && !(loadCase.type().mayBeRefused() && RequestCounts.turnedAway(slot)));
     }
 
-    private void goals(List<Verdict> verdicts, RequestCounts load, ResourceSeries resources) {
-        Goals goals = cell.goals();
-        RunCurve course = new RunCurve(cell, load);
+    private void addGoalVerdicts(List<Verdict> verdicts, RequestCounts load, ResourceSeries resources) {
+        Goals goals = loadCase.goals();
+        RunCurve curve = new RunCurve(loadCase, load);
         Double p99 = goals.p99Millis();
         if (p99 != null) {
-            verdicts.add(Verdict.atMost("p99 latency", "ms", leading(load, 99), p99));
+            verdicts.add(Verdict.atMost("p99 latency", "ms", mainStepMillis(load, 99), p99));
         }
         Double knee = goals.kneePerSecond();
         if (knee != null) {
-            verdicts.add(Verdict.atLeast("knee", "/s", course.knee(), knee));
+            verdicts.add(Verdict.atLeast("knee", "/s", curve.knee(), knee));
         }
         Double goodput = goals.goodputPercent();
         if (goodput != null) {
             String name = "throughput at the highest rate, of the knee";
-            verdicts.add(Verdict.atLeast(name, "%", course.goodputPercent(), goodput));
+            verdicts.add(Verdict.atLeast(name, "%", curve.goodputPercent(), goodput));
         }
         Double recovery = goals.recoverySeconds();
-        if (recovery != null && cell.type() == TestType.SPIKE) {
-            int never = Math.max(1, load.seconds() - cell.peakEnd());
-            int after = course.recoverySeconds().orElse(never);
+        if (recovery != null && loadCase.type() == TestType.SPIKE) {
+            int never = Math.max(1, load.seconds() - loadCase.peakEnd());
+            int after = curve.recoverySeconds().orElse(never);
             verdicts.add(Verdict.atMost("recovery", "s", after, recovery));
         }
         Double hits = goals.hitPercent();
         if (hits != null) {
-            double hit = 100 - run(resources.cacheMissPercent()).mean();
+            double hit = 100 - withinRun(resources.cacheMissPercent()).mean();
             verdicts.add(Verdict.atLeast("cache hits", "%", hit, hits));
         }
     }
 
-    private void during(List<Verdict> verdicts, String name, Series series) {
-        Series run = run(series);
+    private void addMeanVerdict(List<Verdict> verdicts, String name, Series series) {
+        Series run = withinRun(series);
         if (!run.isEmpty()) {
             verdicts.add(resource(name, "%", run.mean()));
         }
     }
 
-    private Series run(Series series) {
-        return series.within(0, cell.seconds() + 1.0);
+    private Series withinRun(Series series) {
+        return series.within(0, loadCase.seconds() + 1.0);
     }
 
     private Verdict resource(String name, String unit, double measured) {
         return Verdict.band(name, unit, measured, required(bands.resources().get(name)));
     }
 
-    private double leading(RequestCounts load, double percent) {
-        return load.latency(slot -> cell.scenario().leads(slot.step()))
+    private double mainStepMillis(RequestCounts load, double percent) {
+        return load.latency(slot -> loadCase.scenario().leads(slot.step()))
                         .getValueAtPercentile(percent)
                 / 1e3;
     }

@@ -11,17 +11,17 @@ import org.HdrHistogram.Histogram;
  * the throughput above it, and how fast latency recovered after a spike.
  */
 final class RunCurve {
-    private static final double ANSWERED = 0.97;
+    private static final double MIN_ANSWERED_SHARE = 0.97;
     private static final double TOP_SHARE = 0.1;
-    private static final double RECOVERED = 2;
+    private static final double RECOVERED_FACTOR = 2;
     private static final double NOISE_MILLIS = 20;
 
-    private final LoadCase cell;
+    private final LoadCase loadCase;
     private final RequestCounts load;
     private final List<Point> goodput;
 
-    RunCurve(LoadCase cell, RequestCounts load) {
-        this.cell = cell;
+    RunCurve(LoadCase loadCase, RequestCounts load) {
+        this.loadCase = loadCase;
         this.load = load;
         this.goodput = load.goodput().points();
     }
@@ -30,9 +30,9 @@ final class RunCurve {
     int kneeSecond() {
         int knee = 0;
         double best = 0;
-        for (int second = 0; second < Math.min(cell.seconds(), goodput.size()); second++) {
-            double due = cell.intendedIn(second);
-            if (smoothed(second) >= ANSWERED * due && due >= best) {
+        for (int second = 0; second < Math.min(loadCase.seconds(), goodput.size()); second++) {
+            double due = loadCase.intendedIn(second);
+            if (smoothed(second) >= MIN_ANSWERED_SHARE * due && due >= best) {
                 best = due;
                 knee = second;
             }
@@ -47,7 +47,7 @@ final class RunCurve {
 
     /** Throughput at the highest rate, in percent of the throughput at the knee. */
     double goodputPercent() {
-        int end = Math.min(cell.peakEnd(), goodput.size());
+        int end = Math.min(loadCase.peakEnd(), goodput.size());
         int begin = Math.max(0, end - Math.max(1, (int) (end * TOP_SHARE)));
         double top =
                 goodput.subList(begin, end).stream().mapToDouble(Point::value).average().orElse(0);
@@ -56,12 +56,12 @@ final class RunCurve {
 
     /** Seconds from the end of the spike until the latency is normal; empty if it never was. */
     OptionalInt recoverySeconds() {
-        int first = cell.phases().getFirst().seconds();
+        int first = loadCase.phases().getFirst().seconds();
         double before = p99(slotsIn(0, first));
-        int end = cell.peakEnd();
+        int end = loadCase.peakEnd();
         for (int second = end; second < load.seconds(); second++) {
-            double now = p99(slotsIn(second, second + 1));
-            if (now <= Math.max(RECOVERED * before, before + NOISE_MILLIS)) {
+            double latency = p99(slotsIn(second, second + 1));
+            if (latency <= Math.max(RECOVERED_FACTOR * before, before + NOISE_MILLIS)) {
                 return OptionalInt.of(second - end);
             }
         }

@@ -49,9 +49,9 @@ public record LoadJob(
      * The requests in flight that a test needs at its peak rate, assuming that a request takes at
      * most one second, and an upload five.
      */
-    public static int callers(LoadCase cell) {
-        int seconds = cell.scenario() == Scenario.UPLOAD ? MAX_UPLOAD_SECONDS : 1;
-        return Math.clamp((long) cell.peak() * seconds, MIN_CALLERS, MAX_CALLERS);
+    public static int callers(LoadCase loadCase) {
+        int seconds = loadCase.scenario() == Scenario.UPLOAD ? MAX_UPLOAD_SECONDS : 1;
+        return Math.clamp((long) loadCase.peak() * seconds, MIN_CALLERS, MAX_CALLERS);
     }
 
     /** The log to which the tool writes one line for each request. */

@@ -24,7 +24,7 @@ public final class SeedLayout {
     private static final Duration PUBLISHING = Duration.ofDays(90);
     private static final Duration VOTING_PERIOD = Duration.ofDays(3);
     private static final Duration OPEN_FOR = Duration.ofDays(30);
-    private static final int HEAVIEST = 100;
+    private static final int MAX_WEIGHT = 100;
 
     /** Relative numbers of votes of consecutive proposals. */
     private static final int[] SHARES = {1, 2, 3, 2};
@@ -71,8 +71,8 @@ public final class SeedLayout {
 
     /** The account number of a member; members have consecutive accounts. */
     int account(int space, int member) {
-        int most = size.users() - members + 1;
-        return space == 0 ? member : (int) ((long) (space - 1) * members % most) + member;
+        int startPositions = size.users() - members + 1;
+        return space == 0 ? member : (int) ((long) (space - 1) * members % startPositions) + member;
     }
 
     public UUID accountId(int space, int member) {
@@ -80,7 +80,7 @@ public final class SeedLayout {
     }
 
     public BigInteger weight(int space, int member) {
-        return BigInteger.valueOf(1 + random.below(HEAVIEST, space, account(space, member)));
+        return BigInteger.valueOf(1 + random.below(MAX_WEIGHT, space, account(space, member)));
     }
 
     public Instant joinedAt() {

@@ -30,10 +30,10 @@ public final class Turnout {
     }
 
     public ValidChoice choice(int member) {
-        int way =
+        int index =
                 layout.random()
                         .below(proposal.paper().choices().size(), proposal.index(), 10L + member);
-        return proposal.paper().choices().get(way);
+        return proposal.paper().choices().get(index);
     }
 
     public Instant castAt(int member) {

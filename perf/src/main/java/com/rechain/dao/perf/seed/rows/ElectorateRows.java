@@ -53,19 +53,19 @@ final class ElectorateRows implements AutoCloseable {
         }
     }
 
-    void entry(UUID proposal, EligibleVoter voter) throws SQLException {
+    void writeEntry(UUID proposal, EligibleVoter voter) throws SQLException {
         entries.row().id(proposal).id(voter.voterId());
         entries.number(voter.ownWeight()).number(voter.receivedWeight());
         entries.bytes(voter.leafHash()).hex(voter.sourcesRoot()).end();
     }
 
-    void flows(SeededProposal proposal, List<Flow> all) throws SQLException {
+    void writeFlows(SeededProposal proposal, List<Flow> all) throws SQLException {
         for (int number = 0; number < all.size(); number++) {
             Flow flow = all.get(number);
             flows.row().id(proposal.id()).number(number).id(flow.ownerId()).id(flow.targetId());
             flows.number(flow.amount()).text(CanonicalJson.text(flow.pathJson())).end();
-            for (UUID hand : flow.via()) {
-                via.row().id(proposal.id()).id(hand).number(number).end();
+            for (UUID viaId : flow.via()) {
+                via.row().id(proposal.id()).id(viaId).number(number).end();
             }
         }
     }

@@ -36,7 +36,7 @@ public final class Inserts implements RowSink, AutoCloseable {
     }
 
     /** Sets an SQL session variable for rows to refer to. Its value is not in the checksum. */
-    public void variable(String name, String value) {
+    public void setVariable(String name, String value) {
         Sql.on(connection).update("SET @" + name + " = ?", value);
     }
 

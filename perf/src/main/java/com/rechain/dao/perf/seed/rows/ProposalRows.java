@@ -20,7 +20,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
     private static final String REASON = "Withdrawn for a better one.";
 
     public void write() throws SQLException {
-        spaces();
+        writeSpaces();
         try (RowWriter proposals = new RowWriter(sink, "proposal", COLUMNS);
                 RowWriter versions =
                         new RowWriter(
@@ -39,19 +39,19 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
                                 .after(proposals)) {
             for (int i = 0; i < layout.size().proposals(); i++) {
                 SeededProposal proposal = layout.proposal(i);
-                proposal(proposals, proposal);
-                version(versions, proposal);
+                writeProposal(proposals, proposal);
+                writeVersion(versions, proposal);
                 for (String label : SampleTexts.labels(layout.random(), i)) {
                     labels.row().id(proposal.id()).text(label).end();
                 }
                 if (proposal.stage() != Stage.DRAFT) {
-                    comments(comments, proposal);
+                    writeComments(comments, proposal);
                 }
             }
         }
     }
 
-    private void spaces() throws SQLException {
+    private void writeSpaces() throws SQLException {
         try (RowWriter references =
                         new RowWriter(
                                 sink, "space_reference", "id, slug, name, visibility, version");
@@ -71,7 +71,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
     private static final String COLUMNS =
             "id, space_id, number, author_id, kind, status, outcome, title, body, voting_system, choices, labels, rules, rules_hash, starts_at, ends_at, electorate_ready_at, started_at, created_at, updated_at, listed_at, published_at, published_revision, canceled_at, canceled_by, cancel_reason, concluded_at, signatures, revision, version";
 
-    private void proposal(RowWriter rows, SeededProposal proposal) throws SQLException {
+    private void writeProposal(RowWriter rows, SeededProposal proposal) throws SQLException {
         int i = proposal.index();
         UUID author = author(proposal);
         boolean draft = proposal.stage() == Stage.DRAFT;
@@ -87,7 +87,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
             rows.text(proposal.paper().rulesText()).text(proposal.paper().rulesHash());
         }
         rows.time(proposal.startsAt()).time(proposal.endsAt());
-        times(rows, proposal);
+        writeTimes(rows, proposal);
         if (proposal.stage() == Stage.CANCELED) {
             rows.time(proposal.readyAt()).id(author).text(REASON).nullValue();
         } else {
@@ -97,7 +97,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
         rows.number(0).number(1).number(draft ? 0 : 1).end();
     }
 
-    private static void times(RowWriter rows, SeededProposal proposal) {
+    private static void writeTimes(RowWriter rows, SeededProposal proposal) {
         Instant published = proposal.publishedAt();
         boolean draft = proposal.stage() == Stage.DRAFT;
         rows.time(proposal.stage().hasElectorate() ? proposal.readyAt() : null);
@@ -125,7 +125,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
         return layout.accountId(space, proposal.index() % layout.members(space));
     }
 
-    private void version(RowWriter rows, SeededProposal proposal) throws SQLException {
+    private void writeVersion(RowWriter rows, SeededProposal proposal) throws SQLException {
         ObjectNode content = JsonNodeFactory.instance.objectNode();
         content.put("title", SampleTexts.title(layout.random(), proposal.index()));
         content.put("body", SampleTexts.body(layout.random(), proposal.index()));
@@ -140,7 +140,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
         rows.time(proposal.publishedAt().minusSeconds(600)).text(content.toString()).end();
     }
 
-    private void comments(RowWriter rows, SeededProposal proposal) throws SQLException {
+    private void writeComments(RowWriter rows, SeededProposal proposal) throws SQLException {
         for (int i = 0; i < COMMENTS; i++) {
             long number = (long) proposal.index() * COMMENTS + i;
             int member = (int) (number % layout.members(proposal.space()));

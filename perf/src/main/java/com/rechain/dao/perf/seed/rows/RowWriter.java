@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * literals faster than the driver binds values, and unlike LOAD DATA this needs no file permission.
  */
 final class RowWriter implements AutoCloseable {
-    private static final int FULL = 512 * 1024;
+    private static final int FLUSH_LENGTH = 512 * 1024;
     private static final HexFormat HEX = HexFormat.of();
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("''yyyy-MM-dd HH:mm:ss.SSSSSS''");
@@ -25,7 +25,7 @@ final class RowWriter implements AutoCloseable {
     private final RowSink sink;
     private final String table;
     private final String head;
-    private final StringBuilder sql = new StringBuilder(FULL + 16_384);
+    private final StringBuilder sql = new StringBuilder(FLUSH_LENGTH + 16_384);
     private final List<RowWriter> parents = new ArrayList<>();
     private int rows;
     private boolean first = true;
@@ -54,7 +54,7 @@ final class RowWriter implements AutoCloseable {
     void end() throws SQLException {
         sql.append(')');
         rows++;
-        if (sql.length() >= FULL) {
+        if (sql.length() >= FLUSH_LENGTH) {
             flush();
         }
     }

@@ -32,10 +32,10 @@ public final class UserRows {
     }
 
     public void write() throws SQLException {
-        accounts();
-        spaces();
-        members();
-        delegations();
+        writeAccounts();
+        writeSpaces();
+        writeMembers();
+        writeDelegations();
     }
 
     /** The handle of an account, also the local part of its email address. */
@@ -55,7 +55,7 @@ public final class UserRows {
         return space == 0 ? "All members" : "Seeded space %,d".formatted(space);
     }
 
-    private void accounts() throws SQLException {
+    private void writeAccounts() throws SQLException {
         Instant created = layout.joinedAt();
         try (RowWriter accounts =
                         new RowWriter(
@@ -80,7 +80,7 @@ public final class UserRows {
         }
     }
 
-    private void spaces() throws SQLException {
+    private void writeSpaces() throws SQLException {
         Instant founded = layout.joinedAt();
         try (RowWriter spaces =
                         new RowWriter(
@@ -99,7 +99,7 @@ public final class UserRows {
         }
     }
 
-    private void members() throws SQLException {
+    private void writeMembers() throws SQLException {
         Instant joined = layout.joinedAt();
         try (RowWriter memberships =
                         new RowWriter(
@@ -127,7 +127,7 @@ public final class UserRows {
         }
     }
 
-    private void delegations() throws SQLException {
+    private void writeDelegations() throws SQLException {
         try (RowWriter sets =
                         new RowWriter(
                                 sink,
@@ -138,23 +138,23 @@ public final class UserRows {
                                 sink,
                                 "delegation_part",
                                 "space_id, delegator_id, scope, effective_at, delegate_id, basis_points")) {
-            lateDelegations(sets, parts);
+            writeLateDelegations(sets, parts);
             for (int space = 1; space < layout.spaces(); space++) {
                 Instant given = layout.joinedAt().plus(LATE);
                 UUID spaceId = layout.ids().space(space);
                 UUID last = null;
                 for (Delegation edge : ElectoralRoll.delegations(layout, space)) {
                     if (!edge.delegatorId().equals(last)) {
-                        set(sets, spaceId, edge, given);
+                        writeSet(sets, spaceId, edge, given);
                     }
                     last = edge.delegatorId();
-                    part(parts, spaceId, edge, given);
+                    writePart(parts, spaceId, edge, given);
                 }
             }
         }
     }
 
-    private void lateDelegations(RowWriter sets, RowWriter parts) throws SQLException {
+    private void writeLateDelegations(RowWriter sets, RowWriter parts) throws SQLException {
         Instant given = layout.size().at().minus(LATE);
         UUID spaceId = layout.ids().space(0);
         int users = layout.size().users();
@@ -162,18 +162,18 @@ public final class UserRows {
         for (int i = delegates; i < users; i += MEMBERS_PER_DELEGATION) {
             UUID to = layout.ids().account(layout.random().below(delegates, i, 0));
             Delegation edge = ElectoralRoll.edge(layout.ids().account(i), to, Delegation.WHOLE);
-            set(sets, spaceId, edge, given);
-            part(parts, spaceId, edge, given);
+            writeSet(sets, spaceId, edge, given);
+            writePart(parts, spaceId, edge, given);
         }
     }
 
-    private static void set(RowWriter sets, UUID space, Delegation edge, Instant given)
+    private static void writeSet(RowWriter sets, UUID space, Delegation edge, Instant given)
             throws SQLException {
         sets.row().id(space).id(edge.delegatorId()).text(edge.scope().text());
         sets.time(given).nullValue().end();
     }
 
-    private static void part(RowWriter parts, UUID space, Delegation edge, Instant given)
+    private static void writePart(RowWriter parts, UUID space, Delegation edge, Instant given)
             throws SQLException {
         parts.row().id(space).id(edge.delegatorId()).text(edge.scope().text()).time(given);
         parts.id(edge.delegateId()).number(edge.basisPoints()).end();

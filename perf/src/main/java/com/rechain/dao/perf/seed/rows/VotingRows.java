@@ -78,17 +78,17 @@ public final class VotingRows implements AutoCloseable {
         Turnout turnout = new Turnout(layout, roll, proposal);
         Tally tally = proposal.system().emptyTally(proposal.options().size());
         if (proposal.stage().hasElectorate()) {
-            electorates.flows(proposal, roll.flows());
+            electorates.writeFlows(proposal, roll.flows());
             for (int member = 0; member < roll.size(); member++) {
                 EligibleVoter voter = roll.voter(member);
-                electorates.entry(proposal.id(), voter);
+                electorates.writeEntry(proposal.id(), voter);
                 if (turnout.votes(member)) {
                     ballots.write(proposal, turnout, member, voter);
                     turnout.add(tally, member, Turnout.weight(voter));
                 }
             }
         }
-        count(proposal, tally);
+        writeCounters(proposal, tally);
         Decision decision =
                 proposal.system()
                         .decide(
@@ -96,13 +96,13 @@ public final class VotingRows implements AutoCloseable {
                                 proposal.options().size(),
                                 proposal.rules(),
                                 roll.eligible());
-        box(proposal, roll, decision);
+        writeBox(proposal, roll, decision);
         if (proposal.stage() == Stage.CLOSED) {
-            result(proposal, roll, decision);
+            writeResult(proposal, roll, decision);
         }
     }
 
-    private void box(SeededProposal proposal, ElectoralRoll roll, Decision decision)
+    private void writeBox(SeededProposal proposal, ElectoralRoll roll, Decision decision)
             throws SQLException {
         boolean closed = proposal.stage() == Stage.CLOSED;
         boxes.row().id(proposal.id()).id(proposal.spaceId());
@@ -117,7 +117,7 @@ public final class VotingRows implements AutoCloseable {
         boxes.number(delegated ? 1 : 0).end();
     }
 
-    private void count(SeededProposal proposal, Tally tally) throws SQLException {
+    private void writeCounters(SeededProposal proposal, Tally tally) throws SQLException {
         Map<String, Count> counted = tally.counters();
         for (Map.Entry<String, Count> counter : counted.entrySet()) {
             counters.row().id(proposal.id()).text(counter.getKey()).number(0);
@@ -131,7 +131,7 @@ public final class VotingRows implements AutoCloseable {
         }
     }
 
-    private void result(SeededProposal proposal, ElectoralRoll roll, Decision decision)
+    private void writeResult(SeededProposal proposal, ElectoralRoll roll, Decision decision)
             throws SQLException {
         String document =
                 new CertifiedResult(

@@ -47,7 +47,7 @@ class FigureCollectorTest {
     @Test
     void measuredFiguresSurviveAFailure() {
         figures.add(RATE, 10, 20);
-        figures.missing("nginx is not installed");
+        figures.markMissing("nginx is not installed");
 
         assertThat(figures.result().figures())
                 .extracting(Figure::verdict)
@@ -70,8 +70,8 @@ class FigureCollectorTest {
         MeasuredLoad bad =
                 new MeasuredLoad(SampleLoadResults.refusedOnce(1_000, Duration.ZERO), cpu, 0, 0);
 
-        figures.latency(RATE, OTHER, good, good);
-        figures.latency(RATE, OTHER, good, bad);
+        figures.addLatency(RATE, OTHER, good, good);
+        figures.addLatency(RATE, OTHER, good, bad);
         figures.compare(OTHER, bad, good, MeasuredLoad::busy);
 
         Figure p99 = figures.result().figures().getLast();
@@ -94,7 +94,7 @@ class FigureCollectorTest {
                 new MeasuredLoad(
                         load, new CpuTime(Map.of("a", 2_000_000L, "b", 6_000_000L)), 0.1, 0);
 
-        figures.cost(RATE, loaded);
+        figures.addCost(RATE, loaded);
 
         Figure figure = figures.result().figures().getFirst();
         assertThat(figure.cpuMicros()).containsExactly(80.0);

@@ -22,7 +22,7 @@ class MaxRateSearchTest {
     void theFirstRoundStartsWithLargeSteps() {
         MaxRateSearch.Search search = new MaxRateSearch.Search(400);
 
-        double held = search.highestHeld(until());
+        double held = search.findHighestRate(until());
 
         assertThat(held).isBetween(knee / 1.12, knee);
         assertThat(tried).startsWith(400.0, 600.0, 900.0, 1_350.0);
@@ -31,10 +31,10 @@ class MaxRateSearchTest {
     @Test
     void laterRoundsStartNearTheLastResult() {
         MaxRateSearch.Search search = new MaxRateSearch.Search(100);
-        search.highestHeld(until());
+        search.findHighestRate(until());
         tried.clear();
 
-        double held = search.highestHeld(until());
+        double held = search.findHighestRate(until());
 
         assertThat(held).isBetween(knee / 1.12, knee);
         assertThat(tried).hasSizeLessThanOrEqualTo(5);
@@ -43,19 +43,19 @@ class MaxRateSearchTest {
     @Test
     void aLowerRateIsFoundInALaterRound() {
         MaxRateSearch.Search search = new MaxRateSearch.Search(100);
-        search.highestHeld(until());
+        search.findHighestRate(until());
         knee = 600;
 
-        assertThat(search.highestHeld(until())).isBetween(knee / 1.26, knee);
+        assertThat(search.findHighestRate(until())).isBetween(knee / 1.26, knee);
     }
 
     @Test
     void aSingleFailureIsIgnored() {
         MaxRateSearch.Search search = new MaxRateSearch.Search(500);
-        search.highestHeld(until());
+        search.findHighestRate(until());
         tried.clear();
 
-        double held = search.highestHeld(rate -> until().holds(rate) && tried.size() > 1);
+        double held = search.findHighestRate(rate -> until().holds(rate) && tried.size() > 1);
 
         assertThat(held).isBetween(knee / 1.12, knee);
     }
@@ -64,6 +64,6 @@ class MaxRateSearchTest {
     void withoutAnyRateHeldTheResultIsZero() {
         knee = 0;
 
-        assertThat(new MaxRateSearch.Search(100).highestHeld(until())).isZero();
+        assertThat(new MaxRateSearch.Search(100).findHighestRate(until())).isZero();
     }
 }

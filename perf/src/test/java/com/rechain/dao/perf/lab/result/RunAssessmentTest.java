@@ -46,7 +46,7 @@ class RunAssessmentTest {
 
     @Test
     void theKneeIsTheHighestRateThatWasAnswered() {
-        LoadCase cell = scenarios.cell(TestType.STRESS, Scenario.VOTING, Scale.LOCAL);
+        LoadCase cell = scenarios.loadCase(TestType.STRESS, Scenario.VOTING, Scale.LOCAL);
         for (int second = 0; second < cell.seconds(); second++) {
             answered(second, 201, (int) Math.min(250, Math.round(cell.intendedIn(second))));
         }
@@ -58,7 +58,7 @@ class RunAssessmentTest {
 
     @Test
     void recoveryEndsWhenTheLatencyIsNormal() {
-        LoadCase cell = scenarios.cell(TestType.SPIKE, Scenario.VOTING, Scale.LOCAL);
+        LoadCase cell = scenarios.loadCase(TestType.SPIKE, Scenario.VOTING, Scale.LOCAL);
         for (int second = 0; second < cell.seconds(); second++) {
             answered(second, 201, 10, second >= 10 && second < 24 ? 900_000 : 5_000);
         }
@@ -69,7 +69,7 @@ class RunAssessmentTest {
     }
 
     private long errors(TestType type) {
-        LoadCase cell = scenarios.cell(type, Scenario.VOTING, Scale.LOCAL);
+        LoadCase cell = scenarios.loadCase(type, Scenario.VOTING, Scale.LOCAL);
         return new RunAssessment(cell, scenarios.bands())
                 .errors(new RequestCounts(Scenario.VOTING, slots));
     }

@@ -21,12 +21,12 @@ public final class ContainerLauncher {
 
     private ContainerLauncher() {}
 
-    public static BackingServices start(Consumer<String> described) {
+    public static BackingServices start(Consumer<String> descriptionSink) {
         String shared = System.getProperty(SHARED);
         String description = shared == null ? startOwn() : startOrReset(Path.of(shared));
         BackingServices backing = attach(description);
         EmbeddedLauncher.delayReplica(backing);
-        described.accept(description);
+        descriptionSink.accept(description);
         return backing;
     }
 

@@ -20,13 +20,13 @@ import org.apache.kafka.clients.admin.Admin;
  * Deletes the tables, keys and topics that an earlier group of tests has left on shared servers.
  */
 final class ServerReset {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private ServerReset() {}
 
     static void deleteData(BackingServices backing) {
         deleteTopics(backing);
-        RedisAdminClient.ask(backing.redis().port(), "FLUSHALL");
+        RedisAdminClient.send(backing.redis().port(), "FLUSHALL");
         for (Schema schema : Schema.values()) {
             backing.primary().execute("delete old data", "DROP DATABASE " + schema.schemaName());
         }
@@ -34,7 +34,7 @@ final class ServerReset {
         String caughtUp =
                 "SELECT GTID_SUBSET('%s', @@gtid_executed)"
                         .formatted(value(backing.primary(), "SELECT @@gtid_executed"));
-        if (!Await.until(LIMIT, () -> value(backing.replica(), caughtUp).equals("1"))) {
+        if (!Await.until(TIMEOUT, () -> value(backing.replica(), caughtUp).equals("1"))) {
             throw new LaunchException("The replica still has the data of earlier tests.");
         }
     }
@@ -46,7 +46,7 @@ final class ServerReset {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
-            if (!Await.until(LIMIT, () -> topics(kafka).isEmpty())) {
+            if (!Await.until(TIMEOUT, () -> topics(kafka).isEmpty())) {
                 throw new LaunchException("Kafka still has the topics of earlier tests.");
             }
         }

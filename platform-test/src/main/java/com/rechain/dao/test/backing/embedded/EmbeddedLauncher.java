@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 public final class EmbeddedLauncher {
     private EmbeddedLauncher() {}
 
-    public static BackingServices start(Consumer<String> described) {
+    public static BackingServices start(Consumer<String> descriptionSink) {
         Path state = RunFolder.create();
         BackingPorts ports = BackingPorts.free();
         EmbeddedBacking backing = backing(state, ports);
         backing.start(Progress.FOR_TESTS);
         skipFlushes(backing);
         delayReplica(backing);
-        described.accept(describe(state, ports));
+        descriptionSink.accept(describe(state, ports));
         return backing;
     }
 
@@ -70,8 +70,8 @@ public final class EmbeddedLauncher {
     }
 
     /** Parses the ports in the first part of a description. */
-    public static BackingPorts ports(String described) {
-        int[] ports = Arrays.stream(described.split(",")).mapToInt(Integer::parseInt).toArray();
+    public static BackingPorts ports(String portList) {
+        int[] ports = Arrays.stream(portList.split(",")).mapToInt(Integer::parseInt).toArray();
         return new BackingPorts(ports[0], ports[1], ports[2], ports[3], ports[4]);
     }
 

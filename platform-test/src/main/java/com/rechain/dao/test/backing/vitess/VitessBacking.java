@@ -26,13 +26,13 @@ import java.util.function.BooleanSupplier;
  * to vtgate through {@link TcpProxy}s, which a test can kill and pause.
  */
 public final class VitessBacking implements BackingServices {
-    private static final Duration READY_LIMIT = Duration.ofMinutes(2);
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(2);
     private static final String INTERCEPTORS =
             "quarkus.datasource.%sjdbc.additional-jdbc-properties.queryInterceptors";
 
     // With this setting Vitess refuses transactions that use more than one shard. It does not apply
     // to migrations, which use their own connection: Flyway reads server variables from any shard.
-    private static final String SINGLE =
+    private static final String SINGLE_SHARD_SESSION =
             "SET SESSION innodb_lock_wait_timeout = 2, transaction_mode = 'single'";
     private static final String HOOKS =
             "com.rechain.dao.platform.runtime.measure.QueryTimes," + StatementLog.class.getName();
@@ -96,7 +96,7 @@ public final class VitessBacking implements BackingServices {
 
     private void open(Database database) {
         database.server().start();
-        if (!Await.until(READY_LIMIT, database::answers)) {
+        if (!Await.until(READY_TIMEOUT, database::answers)) {
             throw new IllegalStateException(
                     "No vtgate answers at %s:%d; %s names another one."
                             .formatted(vtgate.host(), vtgate.port(), VitessAddress.VARIABLE));
@@ -122,7 +122,7 @@ public final class VitessBacking implements BackingServices {
                         vtgate.password().isEmpty() ? "none" : vtgate.password()),
                 Map.entry("DAO_DB_MIGRATE_AT_START", "true"),
                 Map.entry("dao.outbox.relays", "2"),
-                Map.entry("quarkus.datasource.jdbc.new-connection-sql", SINGLE),
+                Map.entry("quarkus.datasource.jdbc.new-connection-sql", SINGLE_SHARD_SESSION),
                 Map.entry(INTERCEPTORS.formatted(""), HOOKS),
                 Map.entry(INTERCEPTORS.formatted("replica."), HOOKS));
     }

@@ -18,14 +18,14 @@ import java.util.function.Consumer;
 public final class VitessLauncher {
     private VitessLauncher() {}
 
-    public static BackingServices start(Consumer<String> described) {
+    public static BackingServices start(Consumer<String> descriptionSink) {
         Path state = RunFolder.create();
         StatementLog.clear();
         BackingPorts ports = BackingPorts.free();
         int[] proxies = Ports.free(2);
         VitessBacking backing = backing(new ProxyPorts(proxies[0], proxies[1]), state, ports);
         backing.start(Progress.FOR_TESTS);
-        described.accept(
+        descriptionSink.accept(
                 proxies[0] + "|" + proxies[1] + "|" + EmbeddedLauncher.describe(state, ports));
         return backing;
     }

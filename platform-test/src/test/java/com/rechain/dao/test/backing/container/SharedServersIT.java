@@ -68,6 +68,6 @@ class SharedServersIT {
     }
 
     private String redis(String... command) {
-        return RedisAdminClient.ask(backing.redis().port(), command).getFirst();
+        return RedisAdminClient.send(backing.redis().port(), command).getFirst();
     }
 }

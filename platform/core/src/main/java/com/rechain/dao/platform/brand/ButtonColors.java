@@ -8,13 +8,13 @@ package com.rechain.dao.platform.brand;
  * @param text black or white, whichever is readable on both backgrounds
  */
 public record ButtonColors(Rgb fill, Rgb hover, Rgb text) {
-    private static final double DIFFERENCE = 0.06;
+    private static final double HOVER_SHIFT = 0.06;
 
     public static ButtonColors of(Rgb color) {
         Rgb text = color.isReadableOn(Rgb.WHITE) ? Rgb.WHITE : Rgb.BLACK;
         // Shift the hover colour away from the text colour, so that the text stays readable.
-        double away = text.equals(Rgb.WHITE) ? -DIFFERENCE : DIFFERENCE;
-        Oklch seen = Oklch.of(color);
-        return new ButtonColors(color, seen.withLightness(seen.lightness() + away).rgb(), text);
+        double shift = text.equals(Rgb.WHITE) ? -HOVER_SHIFT : HOVER_SHIFT;
+        Oklch perceived = Oklch.of(color);
+        return new ButtonColors(color, perceived.withLightness(perceived.lightness() + shift).rgb(), text);
     }
 }

@@ -35,8 +35,8 @@ public record Oklch(double lightness, double chroma, double hue) {
     }
 
     /** The same colour, with its chroma capped at the given value. */
-    public Oklch withChromaUpTo(double most) {
-        return new Oklch(lightness, Math.min(chroma, most), hue);
+    public Oklch withChromaUpTo(double max) {
+        return new Oklch(lightness, Math.min(chroma, max), hue);
     }
 
     /**
@@ -57,7 +57,7 @@ public record Oklch(double lightness, double chroma, double hue) {
     /** Converts to sRGB. A colour outside of its gamut loses chroma until it fits. */
     public Rgb rgb() {
         Oklch shown = this;
-        while (shown.chroma > GREY && !shown.isOnScreen()) {
+        while (shown.chroma > GREY && !shown.isInGamut()) {
             shown = new Oklch(lightness, shown.chroma * PALER, hue);
         }
         int[] parts =
@@ -72,7 +72,7 @@ public record Oklch(double lightness, double chroma, double hue) {
         return new Rgb(parts[0], parts[1], parts[2]);
     }
 
-    private boolean isOnScreen() {
+    private boolean isInGamut() {
         return Arrays.stream(light()).allMatch(part -> part > -GREY && part < 1 + GREY);
     }
 

@@ -13,7 +13,7 @@ public record Rgb(int red, int green, int blue) {
     /** The minimum contrast ratio for text (WCAG 2.2, 1.4.3). */
     public static final double READABLE = 4.5;
 
-    private static final int LARGEST = 255;
+    private static final int MAX_CHANNEL = 255;
     private static final Pattern HEX = Pattern.compile("#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})");
     private static final Pattern PARTS =
             Pattern.compile(
@@ -32,7 +32,7 @@ public record Rgb(int red, int green, int blue) {
                     IntStream.rangeClosed(1, 3)
                             .mapToObj(i -> Integer.valueOf(parts.group(i)))
                             .toList();
-            if (numbers.stream().allMatch(number -> number <= LARGEST)) {
+            if (numbers.stream().allMatch(number -> number <= MAX_CHANNEL)) {
                 return new Rgb(numbers.get(0), numbers.get(1), numbers.get(2));
             }
         }
@@ -44,7 +44,7 @@ public record Rgb(int red, int green, int blue) {
     private static Rgb ofHex(String digits) {
         String all = digits.length() == 3 ? digits.replaceAll(".", "$0$0") : digits;
         int number = Integer.parseInt(all, 16);
-        return new Rgb(number >> 16, number >> 8 & LARGEST, number & LARGEST);
+        return new Rgb(number >> 16, number >> 8 & MAX_CHANNEL, number & MAX_CHANNEL);
     }
 
     /** The WCAG contrast ratio: from 1 for equal colours to 21 for black on white. */
@@ -62,7 +62,7 @@ public record Rgb(int red, int green, int blue) {
     /** The channels in linear RGB, between 0 and 1. */
     double[] light() {
         return IntStream.of(red, green, blue)
-                .mapToDouble(part -> (double) part / LARGEST)
+                .mapToDouble(part -> (double) part / MAX_CHANNEL)
                 .map(part -> part <= 0.04045 ? part / 12.92 : Math.pow((part + 0.055) / 1.055, 2.4))
                 .toArray();
     }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** Finds the uploaded files that a Markdown text shows or links to. */
 public final class FileReferences {
     // The lookahead rejects longer names that only begin like a key.
-    private static final Pattern ADDRESS =
+    private static final Pattern FILE_URL =
             Pattern.compile("/(?:images|files)/(" + FileKey.PATTERN + ")(?![a-z0-9])");
 
     private FileReferences() {}
@@ -16,15 +16,15 @@ public final class FileReferences {
     /** The keys in {@code markdown}, each once, in the order of the text. */
     public static Set<FileKey> in(String markdown) {
         Set<FileKey> keys = new LinkedHashSet<>();
-        Matcher address = ADDRESS.matcher(markdown);
-        while (address.find()) {
-            FileKey.parse(address.group(1)).ifPresent(keys::add);
+        Matcher url = FILE_URL.matcher(markdown);
+        while (url.find()) {
+            FileKey.parse(url.group(1)).ifPresent(keys::add);
         }
         return keys;
     }
 
     /** {@code markdown} without the URLs of uploaded files; their descriptions stay. */
     public static String removedFrom(String markdown) {
-        return ADDRESS.matcher(markdown).replaceAll("");
+        return FILE_URL.matcher(markdown).replaceAll("");
     }
 }

@@ -84,7 +84,7 @@ public final class AnnouncementLease {
             settledAt = nanos.getAsLong() + LENGTH_NANOS;
             isNew = false;
         }
-        if (hasSilentPeer(sentAt)) {
+        if (checkAndPruneSilentPeers(sentAt)) {
             completeSince = Long.MAX_VALUE;
         } else if (completeSince == Long.MAX_VALUE) {
             completeSince = Micros.of(clock.instant());
@@ -93,14 +93,14 @@ public final class AnnouncementLease {
     }
 
     /** Records a heartbeat of another instance. */
-    public synchronized void heard(String instance, String itsService) {
+    public synchronized void recordHeartbeat(String instance, String peerService) {
         long now = nanos.getAsLong();
         Peer known = peers.get(instance);
-        peers.put(instance, new Peer(itsService, known == null ? now : known.firstHeard(), now));
+        peers.put(instance, new Peer(peerService, known == null ? now : known.firstHeard(), now));
     }
 
     /** Records a message from an older release, which does not announce callers' writes. */
-    public synchronized void heardOlderVersion() {
+    public synchronized void recordOlderVersion() {
         olderVersionUntil = nanos.getAsLong() + LENGTH_NANOS;
         completeSince = Long.MAX_VALUE;
     }
@@ -120,9 +120,9 @@ public final class AnnouncementLease {
         long now = nanos.getAsLong();
         Map<String, Long> holders = new HashMap<>();
         peers.forEach((instance, peer) -> {
-            long left = peer.lastHeard() + LENGTH_NANOS - now;
-            if (left > 0 && (audience == Audience.PLATFORM || peer.service().equals(service))) {
-                holders.put(instance, left);
+            long remaining = peer.lastHeard() + LENGTH_NANOS - now;
+            if (remaining > 0 && (audience == Audience.PLATFORM || peer.service().equals(service))) {
+                holders.put(instance, remaining);
             }
         });
         return holders;
@@ -133,17 +133,17 @@ public final class AnnouncementLease {
      * release, or is silent because it crashed or lost Redis. Also drops silent peers that were
      * replaced, have expired, or belong to other services.
      */
-    private boolean hasSilentPeer(long now) {
-        List<Peer> own =
+    private boolean checkAndPruneSilentPeers(long now) {
+        List<Peer> sameService =
                 peers.values().stream().filter(peer -> peer.service().equals(service)).toList();
         boolean found =
-                olderVersionUntil - now > 0 || own.stream().anyMatch(peer -> isSilent(peer, now));
+                olderVersionUntil - now > 0 || sameService.stream().anyMatch(peer -> isSilent(peer, now));
         peers.values()
                 .removeIf(peer ->
                         isSilent(peer, now)
                                 && (!peer.service().equals(service)
                                         || now - peer.lastHeard() > LONGEST_KEPT.toNanos()
-                                        || own.stream()
+                                        || sameService.stream()
                                                 .anyMatch(other ->
                                                         other.firstHeard() - peer.lastHeard()
                                                                 > 0)));

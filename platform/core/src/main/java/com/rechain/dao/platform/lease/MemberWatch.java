@@ -52,7 +52,7 @@ public final class MemberWatch {
     }
 
     /** Applies an announcement about memberships, and ignores all others. */
-    public void heard(String announcement) {
+    public void onAnnouncement(String announcement) {
         if (announcement.startsWith(CHANGED)) {
             invalidate.accept(tag(announcement.substring(CHANGED.length())));
         } else if (announcement.equals(ALL)) {

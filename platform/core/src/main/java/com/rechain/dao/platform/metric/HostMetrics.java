@@ -47,18 +47,18 @@ public final class HostMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        memory(registry);
-        if (io.isThere()) {
-            disk(registry);
+        registerMemory(registry);
+        if (io.isReadable()) {
+            registerDisk(registry);
         }
-        if (interfaces.isThere()) {
-            network(registry);
+        if (interfaces.isReadable()) {
+            registerNetwork(registry);
         }
-        busyDisks().forEach(device -> busy(registry, device));
+        physicalDisks().forEach(device -> registerBusyTime(registry, device));
     }
 
-    private void memory(MeterRegistry registry) {
-        if (status.isThere()) {
+    private void registerMemory(MeterRegistry registry) {
+        if (status.isReadable()) {
             Gauge.builder("process.resident.memory", status, at -> at.value("VmRSS") * KIBI)
                     .baseUnit(BaseUnits.BYTES)
                     .description("Memory of the process that is in RAM")
@@ -72,26 +72,26 @@ public final class HostMetrics implements MeterBinder {
         }
     }
 
-    private void disk(MeterRegistry registry) {
-        bytes(registry, "dao.process.disk.read", io, at -> at.value("read_bytes"));
-        bytes(registry, "dao.process.disk.written", io, at -> at.value("write_bytes"));
+    private void registerDisk(MeterRegistry registry) {
+        registerByteCounter(registry, "dao.process.disk.read", io, at -> at.value("read_bytes"));
+        registerByteCounter(registry, "dao.process.disk.written", io, at -> at.value("write_bytes"));
     }
 
-    private void network(MeterRegistry registry) {
-        bytes(registry, "dao.network.received", interfaces, at -> total(at, RECEIVED));
-        bytes(registry, "dao.network.sent", interfaces, at -> total(at, SENT));
+    private void registerNetwork(MeterRegistry registry) {
+        registerByteCounter(registry, "dao.network.received", interfaces, at -> total(at, RECEIVED));
+        registerByteCounter(registry, "dao.network.sent", interfaces, at -> total(at, SENT));
         Gauge.builder("dao.network.link", () -> linkBitsPerSecond / 8.0)
                 .baseUnit("bytes_per_second")
                 .description("Configured capacity of the network connection in each direction")
                 .register(registry);
     }
 
-    private static void bytes(
+    private static void registerByteCounter(
             MeterRegistry registry, String name, ProcFile file, ToDoubleFunction<ProcFile> value) {
         FunctionCounter.builder(name, file, value).baseUnit(BaseUnits.BYTES).register(registry);
     }
 
-    private void busy(MeterRegistry registry, String device) {
+    private void registerBusyTime(MeterRegistry registry, String device) {
         FunctionCounter.builder("dao.disk.busy", disks, at -> busySeconds(at, device))
                 .baseUnit("seconds")
                 .description("Time during which the device was busy")
@@ -100,7 +100,7 @@ public final class HostMetrics implements MeterBinder {
     }
 
     /** Names of the physical disks, without partitions, loop devices and RAM disks. */
-    private Set<String> busyDisks() {
+    private Set<String> physicalDisks() {
         return disks.rows().stream()
                 .filter(row -> row.length > MILLIS_BUSY)
                 .map(row -> row[2])

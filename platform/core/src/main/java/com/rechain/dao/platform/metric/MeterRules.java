@@ -15,7 +15,7 @@ import java.util.stream.DoubleStream;
  */
 public final class MeterRules implements MeterFilter {
     // Contains every target, warning and critical value for response times.
-    private static final double[] ANSWERS =
+    private static final double[] RESPONSES =
             millis(
                     5, 10, 25, 50, 100, 200, 300, 400, 500, 600, 800, 1000, 1200, 1600, 2000, 5000,
                     10_000);
@@ -29,18 +29,18 @@ public final class MeterRules implements MeterFilter {
     // and 0.25.
     private static final double[] PAINTS =
             millis(500, 800, 1000, 1200, 1500, 2000, 2500, 3000, 4000, 6000, 10_000, 30_000);
-    private static final double[] REACTIONS =
+    private static final double[] INTERACTIONS =
             millis(25, 50, 100, 150, 200, 300, 400, 500, 1000, 2000, 5000);
     private static final double[] SHIFTS = {0.01, 0.025, 0.05, 0.1, 0.15, 0.25, 0.5, 1};
 
     private static final Map<String, double[]> BOUNDS =
             Map.ofEntries(
-                    Map.entry("http.server.requests", ANSWERS),
-                    Map.entry("http.client.requests", ANSWERS),
-                    Map.entry("dao.gateway.attempts", ANSWERS),
-                    Map.entry("dao.browser.calls", ANSWERS),
+                    Map.entry("http.server.requests", RESPONSES),
+                    Map.entry("http.client.requests", RESPONSES),
+                    Map.entry("dao.gateway.attempts", RESPONSES),
+                    Map.entry("dao.browser.calls", RESPONSES),
                     Map.entry("dao.browser.largest.paint", PAINTS),
-                    Map.entry("dao.browser.interaction.delay", REACTIONS),
+                    Map.entry("dao.browser.interaction.delay", INTERACTIONS),
                     Map.entry("dao.browser.layout.shift", SHIFTS),
                     Map.entry("dao.database.query", STATEMENTS),
                     Map.entry("dao.ballots.transaction", STATEMENTS),

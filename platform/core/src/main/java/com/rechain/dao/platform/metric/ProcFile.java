@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 record ProcFile(Path path) {
     private static final Pattern GAP = Pattern.compile("[\\s:]+");
 
-    boolean isThere() {
+    boolean isReadable() {
         return Files.isReadable(path);
     }
 

@@ -7,7 +7,7 @@ public final class IfNoneMatch {
     private IfNoneMatch() {}
 
     /** Whether {@code header} matches {@code etag} weakly, so the caller's copy is current. */
-    public static boolean names(@Nullable String header, String etag) {
+    public static boolean matches(@Nullable String header, String etag) {
         if (header == null) {
             return false;
         }

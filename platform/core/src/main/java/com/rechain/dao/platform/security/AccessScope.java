@@ -32,7 +32,7 @@ public enum AccessScope {
     // program tokens, or export all personal data. Operator routes are included so that a token
     // gains no power when its owner becomes an operator, and letter codes because they would let a
     // program vote for members.
-    private static final Pattern FOR_PEOPLE =
+    private static final Pattern PEOPLE_ONLY =
             Pattern.compile(
                     "/api/v1/(auth|users/me/(data|email|identities|tokens)|operator|spaces/[^/]+/meetings/[^/]+/letter-codes)(/.*)?");
     // Responses with secrets, which allow signing webhooks or letting people into a space.
@@ -54,7 +54,7 @@ public enum AccessScope {
             return true;
         }
         String path = asRouted(requestPath);
-        if (FOR_PEOPLE.matcher(path).matches()
+        if (PEOPLE_ONLY.matcher(path).matches()
                 || (method.equals("DELETE") && path.equals(PROFILE))) {
             return false;
         }

@@ -66,15 +66,15 @@ public final class AccessTokenVerifier {
     private final Predicate<UUID> ended;
 
     /**
-     * @param remembered how many accepted tokens are cached, so that each signature is checked once
+     * @param cacheSize how many accepted tokens are cached, so that each signature is checked once
      * @param ended tests whether the session with an id has ended
      */
     public AccessTokenVerifier(
-            VerificationKeys keys, Clock clock, int remembered, Predicate<UUID> ended) {
+            VerificationKeys keys, Clock clock, int cacheSize, Predicate<UUID> ended) {
         this.keys = keys;
         this.clock = clock;
         this.ended = ended;
-        this.verified = new VerifiedTokenCache(remembered, keys, clock);
+        this.verified = new VerifiedTokenCache(cacheSize, keys, clock);
     }
 
     /** Verifies the compact JWS {@code token}. Never throws, whatever the caller has sent. */

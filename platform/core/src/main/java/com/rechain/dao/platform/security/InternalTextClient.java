@@ -11,17 +11,17 @@ import java.time.Duration;
 /** Fetches response bodies from our other services, with a timeout and a size limit. */
 public final class InternalTextClient implements AutoCloseable {
     /** The timeout of requests that run in the background. */
-    public static final Duration SLOWEST = Duration.ofSeconds(2);
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(SLOWEST)
+                    .connectTimeout(TIMEOUT)
                     .build();
-    private final long mostBytes;
+    private final long maxBytes;
 
-    public InternalTextClient(long mostBytes) {
-        this.mostBytes = mostBytes;
+    public InternalTextClient(long maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     /**
@@ -35,7 +35,7 @@ public final class InternalTextClient implements AutoCloseable {
                 HttpCalls.send(
                         http,
                         request.timeout(limit).build(),
-                        BodyHandlers.limiting(BodyHandlers.ofString(), mostBytes),
+                        BodyHandlers.limiting(BodyHandlers.ofString(), maxBytes),
                         limit);
         if (response.statusCode() != 200) {
             throw new IOException("status " + response.statusCode());

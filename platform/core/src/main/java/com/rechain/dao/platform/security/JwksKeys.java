@@ -34,7 +34,7 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
     private static final long MAX_BYTES = 256 * 1024;
     private static final Logger LOG = LoggerFactory.getLogger(JwksKeys.class);
 
-    private final URI address;
+    private final URI url;
     private final InternalTextClient texts = new InternalTextClient(MAX_BYTES);
     private final ScheduledExecutorService refresher;
     private final AtomicLong lastUnknown =
@@ -42,8 +42,8 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
     private volatile @Nullable Map<String, PublicKey> keys;
     private boolean failing;
 
-    public JwksKeys(URI address) {
-        this.address = address;
+    public JwksKeys(URI url) {
+        this.url = url;
         refresher =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("jwks-refresh").factory());
@@ -101,23 +101,23 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
             keys =
                     JwkSet.parse(
                             texts.fetch(
-                                    HttpRequest.newBuilder(address), InternalTextClient.SLOWEST));
+                                    HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
             failing = false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException | JoseException | RuntimeException e) {
             // An exception that leaves this method would prevent the next refresh.
-            noteFailure(e);
+            logFailure(e);
         }
     }
 
-    private void noteFailure(Exception e) {
+    private void logFailure(Exception e) {
         if (failing) {
-            LOG.debug("Failed again to fetch keys from {}; will retry: {}", address, e.toString());
+            LOG.debug("Failed again to fetch keys from {}; will retry: {}", url, e.toString());
         } else {
             LOG.warn(
                     "Failed to fetch the keys for access tokens from {}. {}; will retry: {}",
-                    address,
+                    url,
                     loaded()
                             ? "Using the last known keys"
                             : "Requests with a token get 503 until it succeeds",

@@ -24,13 +24,13 @@ final class VerifiedTokenCache {
     private final VerificationKeys keys;
     private final Clock clock;
 
-    VerifiedTokenCache(int most, VerificationKeys keys, Clock clock) {
+    VerifiedTokenCache(int maxSize, VerificationKeys keys, Clock clock) {
         this.keys = keys;
         this.clock = clock;
         this.verified =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
-                        .maximumSize(most)
+                        .maximumSize(maxSize)
                         .expireAfter(
                                 Expiry.creating((Digest _, Remembered what) ->
                                         left(what.token().expiresAt())))
@@ -48,11 +48,11 @@ final class VerifiedTokenCache {
     }
 
     /** Caches the claims of {@code token}, whose {@code signature} was just verified. */
-    void remember(String token, VerifiedToken proved, JsonWebSignature signature) {
-        if (clock.instant().isBefore(proved.expiresAt())) {
+    void remember(String token, VerifiedToken claims, JsonWebSignature signature) {
+        if (clock.instant().isBefore(claims.expiresAt())) {
             verified.put(
                     Digest.of(token),
-                    new Remembered(proved, signature.getKeyIdHeaderValue(), signature.getKey()));
+                    new Remembered(claims, signature.getKeyIdHeaderValue(), signature.getKey()));
         }
     }
 

@@ -40,16 +40,16 @@ public final class TraceStep {
                 : Optional.empty();
     }
 
-    public void note(String name, String value) {
+    public void setAttribute(String name, String value) {
         span.setAttribute(name, value);
     }
 
-    public void note(String name, long value) {
+    public void setAttribute(String name, long value) {
         span.setAttribute(name, value);
     }
 
     /** Records that {@code point} was reached just now. */
-    public void reached(String point) {
+    public void addEvent(String point) {
         span.addEvent(point);
     }
 
@@ -68,7 +68,7 @@ public final class TraceStep {
      *
      * @param route the path template that matched, if any
      */
-    public void answered(String method, @Nullable String route, int status) {
+    public void endRequest(String method, @Nullable String route, int status) {
         if (span.isRecording()) {
             span.updateName(route == null ? method : method + " " + route);
             span.setAttribute(METHOD, method);

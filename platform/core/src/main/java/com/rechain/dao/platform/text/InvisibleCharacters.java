@@ -36,7 +36,7 @@ final class InvisibleCharacters {
         StringBuilder kept = new StringBuilder(text.length());
         for (int i = 0; i < all.text.length; i++) {
             int c = all.text[i];
-            if (!isOne(c) || forcesDirection(c) || all.works(i)) {
+            if (!isInvisible(c) || forcesDirection(c) || all.hasEffect(i)) {
                 kept.appendCodePoint(c);
             }
         }
@@ -44,7 +44,7 @@ final class InvisibleCharacters {
     }
 
     /** Whether {@code c} is invisible by itself. */
-    static boolean isOne(int c) {
+    static boolean isInvisible(int c) {
         return UCharacter.hasBinaryProperty(c, UProperty.DEFAULT_IGNORABLE_CODE_POINT)
                 || (c >= 0xFFF9 && c <= 0xFFFB);
     }
@@ -54,15 +54,15 @@ final class InvisibleCharacters {
         return c == LEFT_TO_RIGHT_OVERRIDE || c == RIGHT_TO_LEFT_OVERRIDE;
     }
 
-    private boolean works(int i) {
+    private boolean hasEffect(int i) {
         int c = text[i];
         return switch (c) {
             case NON_JOINER -> shapesLetters(i - 1);
-            case JOINER -> shapesLetters(i - 1) || joinsPictures(i);
+            case JOINER -> shapesLetters(i - 1) || joinsEmoji(i);
             case ZERO_WIDTH_SPACE -> breaksLines(i - 1);
             case LEFT_TO_RIGHT_MARK -> isBeside(i, false);
             case RIGHT_TO_LEFT_MARK, ARABIC_MARK -> isBeside(i, true);
-            default -> selects(i) || isOfAFlag(i) || fillsASyllable(i);
+            default -> selectsVariant(i) || isOfAFlag(i) || fillsASyllable(i);
         };
     }
 
@@ -78,7 +78,7 @@ final class InvisibleCharacters {
                                 != UCharacter.IndicSyllabicCategory.OTHER);
     }
 
-    private boolean joinsPictures(int i) {
+    private boolean joinsEmoji(int i) {
         int before = i - 1;
         while (has(before, UProperty.VARIATION_SELECTOR) || has(before, UProperty.EMOJI_MODIFIER)) {
             before--;
@@ -93,7 +93,7 @@ final class InvisibleCharacters {
     }
 
     /** Whether this is a variation selector after a character that has variants. */
-    private boolean selects(int i) {
+    private boolean selectsVariant(int i) {
         boolean ofEmoji = text[i] == TEXT_STYLE || text[i] == EMOJI_STYLE;
         return has(i, UProperty.VARIATION_SELECTOR)
                 && (ofEmoji
@@ -120,7 +120,7 @@ final class InvisibleCharacters {
     private boolean isStrong(int i, int step, boolean rightToLeft) {
         for (int reach = 1; reach <= REACH; reach++) {
             int c = at(i + step * reach);
-            switch (isOne(c) ? UCharacterDirection.BOUNDARY_NEUTRAL : UCharacter.getDirection(c)) {
+            switch (isInvisible(c) ? UCharacterDirection.BOUNDARY_NEUTRAL : UCharacter.getDirection(c)) {
                 case UCharacterDirection.LEFT_TO_RIGHT -> {
                     return !rightToLeft;
                 }

@@ -17,7 +17,7 @@ public final class Lookalikes {
     public static String skeleton(String text) {
         String shown =
                 text.codePoints()
-                        .filter(c -> !InvisibleCharacters.isOne(c))
+                        .filter(c -> !InvisibleCharacters.isInvisible(c))
                         .collect(
                                 StringBuilder::new,
                                 StringBuilder::appendCodePoint,

@@ -18,7 +18,7 @@ public final class WrittenText {
 
     /** {@code text} in the form in which it is stored. Cleaning it again changes nothing. */
     public static String clean(String text) {
-        if (isSimple(text)) {
+        if (isPlainAscii(text)) {
             return text;
         }
         String lines = OTHER_LINE_BREAKS.matcher(text).replaceAll("\n");
@@ -42,7 +42,7 @@ public final class WrittenText {
 
     /** Whether {@code text} has no visible character. */
     public static boolean showsNothing(String text) {
-        return text.codePoints().allMatch(c -> isSpace(c) || InvisibleCharacters.isOne(c));
+        return text.codePoints().allMatch(c -> isSpace(c) || InvisibleCharacters.isInvisible(c));
     }
 
     /**
@@ -51,14 +51,14 @@ public final class WrittenText {
      * @param lines whether line breaks and tabs are allowed
      */
     static Optional<String> flaw(String text, boolean lines) {
-        int place = 1;
+        int position = 1;
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             String flaw = flaw(text.codePointAt(i), lines);
             if (!flaw.isEmpty()) {
                 return Optional.of(
-                        "Character %d (U+%04X) %s.".formatted(place, text.codePointAt(i), flaw));
+                        "Character %d (U+%04X) %s.".formatted(position, text.codePointAt(i), flaw));
             }
-            place++;
+            position++;
         }
         return Optional.empty();
     }
@@ -81,7 +81,7 @@ public final class WrittenText {
     }
 
     /** Whether {@code text} is plain ASCII. Most texts are, and this is quick to check. */
-    private static boolean isSimple(String text) {
+    private static boolean isPlainAscii(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= 0x7F || (c < ' ' && c != '\n' && c != '\r' && c != '\t')) {

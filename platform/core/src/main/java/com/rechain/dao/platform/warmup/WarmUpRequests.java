@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class WarmUpRequests {
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
-    private static final int LONGEST_MILLIS = 5_000;
+    private static final int TIMEOUT_MILLIS = 5_000;
     private static final int SERVER_ERROR = 500;
 
     private final Supplier<URI> server;
@@ -37,7 +37,7 @@ public final class WarmUpRequests {
         long end = System.nanoTime() + time.toNanos();
         int answers = 0;
         for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-            if (isAnswered(answers)) {
+            if (trySend(answers)) {
                 answers++;
             } else {
                 TimeUnit.NANOSECONDS.sleep(Math.min(left, AFTER_FAILURE.toNanos()));
@@ -46,24 +46,24 @@ public final class WarmUpRequests {
         return answers;
     }
 
-    private boolean isAnswered(int before) {
+    private boolean trySend(int responseCount) {
         try {
-            URI address = server.get().resolve(paths.apply(before));
+            URI address = server.get().resolve(paths.apply(responseCount));
             HttpURLConnection request =
                     (HttpURLConnection) address.toURL().openConnection(Proxy.NO_PROXY);
-            request.setConnectTimeout(LONGEST_MILLIS);
-            request.setReadTimeout(LONGEST_MILLIS);
-            if (before % 2 == 0) {
+            request.setConnectTimeout(TIMEOUT_MILLIS);
+            request.setReadTimeout(TIMEOUT_MILLIS);
+            if (responseCount % 2 == 0) {
                 request.setRequestProperty("Accept-Encoding", "gzip");
             }
-            return answer(request) < SERVER_ERROR;
+            return readResponse(request) < SERVER_ERROR;
         } catch (IOException | RuntimeException _) {
             return false;
         }
     }
 
     /** Returns the status. Reads the whole body, so that the connection can be reused. */
-    private static int answer(HttpURLConnection request) throws IOException {
+    private static int readResponse(HttpURLConnection request) throws IOException {
         int status = request.getResponseCode();
         try (InputStream body =
                 status < HttpURLConnection.HTTP_BAD_REQUEST

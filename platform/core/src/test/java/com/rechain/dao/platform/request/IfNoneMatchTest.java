@@ -22,6 +22,6 @@ class IfNoneMatchTest {
                 "|\"a\"|false"
             })
     void aCallerWhoHoldsTheAnswerIsRecognised(String header, String etag, boolean names) {
-        assertThat(IfNoneMatch.names(header, etag)).isEqualTo(names);
+        assertThat(IfNoneMatch.matches(header, etag)).isEqualTo(names);
     }
 }

@@ -26,7 +26,7 @@ class TracingTest {
     void aStepContinuesTheTraceOfItsCaller() {
         try (Tracing tracing = tracing(Sampler.parentBased(Sampler.alwaysOff()))) {
             TraceStep step = tracing.resume("request", SpanKind.SERVER, SAMPLED);
-            step.answered("PUT", "/a/{id}", 204);
+            step.endRequest("PUT", "/a/{id}", 204);
 
             SpanData span = onlySpan();
             assertThat(span.getTraceId()).isEqualTo(TRACE);
@@ -53,7 +53,7 @@ class TracingTest {
     @Test
     void anAnsweredRequestIsNamedByMethodAndTemplateAndTellsNothingElse() {
         try (Tracing tracing = tracing(Sampler.alwaysOn())) {
-            tracing.resume("request", SpanKind.SERVER, null).answered("GET", "/a/{id}", 503);
+            tracing.resume("request", SpanKind.SERVER, null).endRequest("GET", "/a/{id}", 503);
 
             SpanData span = onlySpan();
             assertThat(span.getName()).isEqualTo("GET /a/{id}");

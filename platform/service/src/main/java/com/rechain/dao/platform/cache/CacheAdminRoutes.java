@@ -64,10 +64,10 @@ public class CacheAdminRoutes {
         router.get(PATH).blockingHandler(context -> admit(context, () -> list(context)), false);
         router.post(PATH + "/:name/purge")
                 .blockingHandler(
-                        context -> admit(context, () -> named(context, this::purge)), false);
+                        context -> admit(context, () -> withCache(context, this::purge)), false);
         router.post(PATH + "/:name/warm")
                 .blockingHandler(
-                        context -> admit(context, () -> named(context, this::warm)), false);
+                        context -> admit(context, () -> withCache(context, this::warm)), false);
     }
 
     private void admit(RoutingContext context, Runnable operation) {
@@ -83,14 +83,14 @@ public class CacheAdminRoutes {
     }
 
     private void list(RoutingContext context) {
-        List<CacheStatistics> figures =
+        List<CacheStatistics> statistics =
                 caches.all().stream()
-                        .map(cache -> cache.figures(warmer.hottest(cache, HOT_KEYS_SHOWN)))
+                        .map(cache -> cache.statistics(warmer.hottest(cache, HOT_KEYS_SHOWN)))
                         .toList();
-        answer(context, 200, new Listing(service, figures));
+        answer(context, 200, new Listing(service, statistics));
     }
 
-    private void named(
+    private void withCache(
             RoutingContext context, BiConsumer<RoutingContext, TieredCache<?, ?>> operation) {
         String name = context.pathParam(NAME);
         caches.find(name)

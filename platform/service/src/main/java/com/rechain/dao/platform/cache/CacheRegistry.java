@@ -111,7 +111,7 @@ public class CacheRegistry implements AnnouncementListener {
         List<InvalidationCommand> changes = new ArrayList<>();
         versions.forEach((tag, version) -> {
             InvalidationMessage change = new InvalidationMessage(version, tag);
-            tellObservers(change);
+            notifyObservers(change);
             changes.add(
                     new InvalidationCommand(change, slots.stamp(tag), channel, Optional.empty()));
         });
@@ -126,7 +126,7 @@ public class CacheRegistry implements AnnouncementListener {
         observers.add(observer);
     }
 
-    private void tellObservers(InvalidationMessage change) {
+    private void notifyObservers(InvalidationMessage change) {
         observers.forEach(observer -> observer.accept(change.tag(), change.version()));
     }
 
@@ -144,7 +144,7 @@ public class CacheRegistry implements AnnouncementListener {
 
     /** Whether a cache has lately returned an invalidated value, because the primary was down. */
     public boolean hasAnsweredWithOldData() {
-        return stamps.wereDisregarded();
+        return stamps.hadRecentStaleRead();
     }
 
     /** All caches, by name. */
@@ -162,12 +162,12 @@ public class CacheRegistry implements AnnouncementListener {
     }
 
     @Override
-    public void heard(String announcement) {
+    public void onAnnouncement(String announcement) {
         InvalidationMessage.read(announcement).ifPresent(this::apply);
     }
 
     @Override
-    public void missed() {
+    public void onGap() {
         forgetLocally();
         remote.repeatLatest();
     }
@@ -177,20 +177,20 @@ public class CacheRegistry implements AnnouncementListener {
         remote.sendUnsent();
     }
 
-    RedisKeys slots() {
+    RedisKeys redisKeys() {
         return slots;
     }
 
     void apply(InvalidationMessage invalidation) {
         // Recorded before entries are dropped, so that loads that are running now take it into
         // account.
-        stamps.invalidated(invalidation.tag(), invalidation.version());
+        stamps.recordInvalidation(invalidation.tag(), invalidation.version());
         caches.values()
-                .forEach(cache -> cache.invalidated(invalidation.tag(), invalidation.version()));
+                .forEach(cache -> cache.invalidate(invalidation.tag(), invalidation.version()));
         caches.values().stream()
                 .filter(cache -> cache.isFlushedBy(invalidation.tag()))
                 .forEach(afterFlush);
-        tellObservers(invalidation);
+        notifyObservers(invalidation);
     }
 
     /** Calls {@code listener} with each cache that was flushed. */

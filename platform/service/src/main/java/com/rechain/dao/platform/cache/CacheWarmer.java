@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class CacheWarmer {
     private static final Logger LOG = Logger.getLogger(CacheWarmer.class);
-    private static final Duration NOTE_EVERY = Duration.ofSeconds(10);
+    private static final Duration PUBLISH_EVERY = Duration.ofSeconds(10);
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
     private static final int MAX_FAILURES = 3;
 
@@ -41,8 +41,8 @@ public class CacheWarmer {
     void start(@Observes @Priority(Interceptor.Priority.LIBRARY_AFTER) StartupEvent event) {
         caches.afterFlush(this::warmLater);
         caches.all().forEach(this::warmLater);
-        long millis = NOTE_EVERY.toMillis();
-        timer.scheduleWithFixedDelay(this::noteReads, millis, millis, TimeUnit.MILLISECONDS);
+        long millis = PUBLISH_EVERY.toMillis();
+        timer.scheduleWithFixedDelay(this::publishReadCounts, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -50,10 +50,10 @@ public class CacheWarmer {
     }
 
     /** Adds the recent reads of this process to the counts of all instances. */
-    void noteReads() {
+    void publishReadCounts() {
         try {
             for (TieredCache<?, ?> cache : caches.all()) {
-                hotKeys.add(caches.slots(), cache.spec().name(), cache.drainHotKeys());
+                hotKeys.add(caches.redisKeys(), cache.spec().name(), cache.drainHotKeys());
             }
         } catch (RuntimeException e) {
             LOG.warnf("Failed to count the most-read cache keys; will retry: %s", e.toString());
@@ -70,7 +70,7 @@ public class CacheWarmer {
 
     /** The most-read keys of {@code cache}. */
     List<HotKey> hottest(TieredCache<?, ?> cache, int limit) {
-        return limit == 0 ? List.of() : hotKeys.most(caches.slots(), cache.spec().name(), limit);
+        return limit == 0 ? List.of() : hotKeys.mostRead(caches.redisKeys(), cache.spec().name(), limit);
     }
 
     /** Starts warming {@code cache} in the background. */

@@ -74,20 +74,20 @@ public final class TieredCache<K, V> {
      */
     public CacheEntry<V> get(K key, long freshness) {
         long startedAt = System.nanoTime();
-        boolean sampled = hot.read(key);
-        CacheEntry<V> held = local.find(key);
-        if (held != null && held.isNewerThan(freshness)) {
-            meters.hit(startedAt);
+        boolean sampled = hot.countRead(key);
+        CacheEntry<V> cached = local.find(key);
+        if (cached != null && cached.isNewerThan(freshness)) {
+            meters.recordHit(startedAt);
             if (sampled) {
-                meters.age(now() - held.version());
+                meters.recordAge(now() - cached.version());
             }
-            return held;
+            return cached;
         }
         MemoryFirst.leaveEventLoop();
         try {
             return fetch(key, freshness);
         } finally {
-            meters.missed(startedAt);
+            meters.recordMiss(startedAt);
         }
     }
 
@@ -98,13 +98,13 @@ public final class TieredCache<K, V> {
      */
     public Optional<V> known(K key) {
         long startedAt = System.nanoTime();
-        CacheEntry<V> held = local.find(key);
-        if (held == null) {
+        CacheEntry<V> cached = local.find(key);
+        if (cached == null) {
             return Optional.empty();
         }
-        hot.read(key);
-        meters.hit(startedAt);
-        return held.find();
+        hot.countRead(key);
+        meters.recordHit(startedAt);
+        return cached.find();
     }
 
     /**
@@ -121,19 +121,19 @@ public final class TieredCache<K, V> {
         Map<K, @Nullable V> found = new LinkedHashMap<>();
         List<K> missing = new ArrayList<>();
         for (K key : keys) {
-            CacheEntry<V> held = local.find(key);
-            boolean isHit = held != null && held.isNewerThan(freshness) && isUsable.test(held);
-            found.put(key, held != null && isHit ? held.value() : null);
+            CacheEntry<V> cached = local.find(key);
+            boolean isHit = cached != null && cached.isNewerThan(freshness) && isUsable.test(cached);
+            found.put(key, cached != null && isHit ? cached.value() : null);
             if (!isHit) {
                 missing.add(key);
             }
         }
         if (missing.isEmpty()) {
-            meters.hit(startedAt);
+            meters.recordHit(startedAt);
         } else {
             MemoryFirst.leaveEventLoop();
             found.putAll(fetchAll(missing, freshness, loader));
-            meters.missed(startedAt);
+            meters.recordMiss(startedAt);
         }
         Map<K, V> present = new LinkedHashMap<>();
         found.forEach((key, value) -> {
@@ -147,7 +147,7 @@ public final class TieredCache<K, V> {
     private Map<K, V> fetchAll(List<K> keys, long freshness, BatchLoader<K, V> loader) {
         List<String> tags = keys.stream().flatMap(key -> spec.tags().apply(key).stream()).toList();
         long required = Math.max(freshness, stamps.recent(tags));
-        return orOld(
+        return withStaleFallback(
                 () ->
                         loadingAll.fetch(
                                 Set.copyOf(keys), required, () -> loadAll(keys, required, loader)),
@@ -190,7 +190,7 @@ public final class TieredCache<K, V> {
      * The statistics of this cache for operators. {@code everywhere} are the hot keys of all
      * instances.
      */
-    CacheStatistics figures(List<CacheStatistics.HotKey> everywhere) {
+    CacheStatistics statistics(List<CacheStatistics.HotKey> everywhere) {
         return new CacheStatistics(
                 spec.name(),
                 CacheStatistics.Declaration.of(spec),
@@ -229,13 +229,13 @@ public final class TieredCache<K, V> {
      * Removes the entries that became invalid because {@code tag} was invalidated as of {@code
      * version}.
      */
-    void invalidated(String tag, long version) {
+    void invalidate(String tag, long version) {
         boolean whole = isFlushedBy(tag);
         if (whole) {
             local.forget();
         }
         if (whole || local.invalidate(tag, version) > 0) {
-            meters.invalidated(now() - version);
+            meters.recordStaleness(now() - version);
         }
     }
 
@@ -253,12 +253,12 @@ public final class TieredCache<K, V> {
 
     private CacheEntry<V> fetch(K key, long freshness) {
         long required = Math.max(freshness, stamps.recent(spec.tags().apply(key)));
-        return orOld(
+        return withStaleFallback(
                 () -> loading.fetch(key, required, () -> load(key, required)),
                 () -> fromSource(key, freshness));
     }
 
-    private <T> T orOld(Supplier<T> latest, Supplier<T> old) {
+    private <T> T withStaleFallback(Supplier<T> latest, Supplier<T> old) {
         try {
             return latest.get();
         } catch (ProblemException e) {
@@ -267,7 +267,7 @@ public final class TieredCache<K, V> {
             }
             // The primary is down. Return a value that is fresh enough for this reader, without
             // caching it.
-            stamps.disregarded();
+            stamps.recordStaleRead();
             return old.get();
         }
     }

@@ -23,7 +23,7 @@ import org.jboss.logging.Logger;
 @Singleton
 public class GracefulShutdown implements MeterBinder {
     private static final Logger LOG = Logger.getLogger(GracefulShutdown.class);
-    private static final int FIRST = 1001;
+    private static final int FILTER_PRIORITY = 1001;
 
     private final ShutdownConfig config;
     // Each request is a party of the phaser, and so is this object. The phase advances when all
@@ -36,7 +36,7 @@ public class GracefulShutdown implements MeterBinder {
     }
 
     void register(@Observes Filters filters) {
-        filters.register(this::watch, FIRST);
+        filters.register(this::watch, FILTER_PRIORITY);
     }
 
     @Override

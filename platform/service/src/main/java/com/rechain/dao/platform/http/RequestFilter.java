@@ -21,7 +21,7 @@ import java.util.Set;
  */
 @Singleton
 public class RequestFilter {
-    private static final int FIRST = 1000;
+    private static final int FILTER_PRIORITY = 1000;
 
     /** The key under which Quarkus stores the path template that matched, for its own metrics. */
     private static final String TEMPLATE = "UrlPathTemplate";
@@ -39,12 +39,12 @@ public class RequestFilter {
     }
 
     void register(@Observes Filters filters) {
-        filters.register(this::identify, FIRST);
+        filters.register(this::identify, FILTER_PRIORITY);
     }
 
     private void identify(RoutingContext context) {
         if (!POLLED.contains(context.request().path())) {
-            activity.note();
+            activity.recordUse();
         }
         String requestId = RequestIds.acceptOrMake(context.request().getHeader(RequestIds.HEADER));
         String traceparent = context.request().getHeader(TraceContext.HEADER);
@@ -61,6 +61,6 @@ public class RequestFilter {
     private static void end(TraceStep step, RoutingContext context) {
         HttpServerRequest request = context.request();
         String template = ((HttpServerRequestInternal) request).context().getLocal(TEMPLATE);
-        step.answered(request.method().name(), template, context.response().getStatusCode());
+        step.endRequest(request.method().name(), template, context.response().getStatusCode());
     }
 }

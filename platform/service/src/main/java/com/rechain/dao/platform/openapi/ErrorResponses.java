@@ -61,7 +61,7 @@ final class ErrorResponses {
         problems.forEach((status, named) -> sorted.put(status.toString(), response(named)));
         sorted.putIfAbsent(
                 APIResponses.DEFAULT,
-                shared.share("other-error", whole("Any other error", List.of())));
+                shared.share("other-error", inlineResponse("Any other error", List.of())));
         sorted.keySet().forEach(operation.getResponses()::removeAPIResponse);
         sorted.forEach(operation.getResponses()::addAPIResponse);
     }
@@ -103,14 +103,14 @@ final class ErrorResponses {
     private APIResponse response(List<Declared> named) {
         String description = named.stream().map(Declared::text).collect(Collectors.joining("; "));
         if (named.size() > 1) {
-            return whole(description, named);
+            return inlineResponse(description, named);
         }
         String code = named.getFirst().type().code();
-        APIResponse reference = shared.share(code, whole(code, named));
+        APIResponse reference = shared.share(code, inlineResponse(code, named));
         return description.equals(code) ? reference : reference.description(description);
     }
 
-    private APIResponse whole(String description, List<Declared> named) {
+    private APIResponse inlineResponse(String description, List<Declared> named) {
         MediaType media =
                 OASFactory.createMediaType().schema(OASFactory.createSchema().ref(PROBLEM));
         for (Declared problem : named) {

@@ -86,33 +86,33 @@ final class OpenEnums {
         return namesInResponses.getOrDefault(name, name);
     }
 
-    private Schema opened(String place, Schema schema) {
+    private Schema opened(String path, Schema schema) {
         if (schema.getBooleanSchema() != null) {
             return schema;
         }
         Schema copy = OASFactory.createSchema();
         schema.getAll()
                 .forEach((keyword, value) -> {
-                    boolean opens = keyword.equals("enum") && !CLOSED.contains(place);
-                    copy.set(opens ? "x-extensible-enum" : keyword, openedPart(place, value));
+                    boolean opens = keyword.equals("enum") && !CLOSED.contains(path);
+                    copy.set(opens ? "x-extensible-enum" : keyword, openedPart(path, value));
                 });
         if (schema.getRef() != null) {
-            copy.setRef(openNamed(schema.getRef().substring(SchemaUse.PLACE.length())));
+            copy.setRef(openNamed(schema.getRef().substring(SchemaUse.REF_PREFIX.length())));
         }
         if (schema.getProperties() != null) {
             Map<String, Schema> fields = new LinkedHashMap<>(schema.getProperties());
-            fields.replaceAll((name, field) -> opened(place + "." + name, field));
+            fields.replaceAll((name, field) -> opened(path + "." + name, field));
             copy.setProperties(fields);
         }
         // Schema.equals would also compare the scanner's internal data, which the copy lacks.
         return copy.getAll().equals(schema.getAll()) ? schema : copy;
     }
 
-    private Object openedPart(String place, Object part) {
+    private Object openedPart(String path, Object part) {
         return switch (part) {
-            case Schema schema -> opened(place, schema);
+            case Schema schema -> opened(path, schema);
             case List<?> list when list.stream().allMatch(Schema.class::isInstance) ->
-                    list.stream().map(each -> openedPart(place, each)).toList();
+                    list.stream().map(each -> openedPart(path, each)).toList();
             default -> part;
         };
     }

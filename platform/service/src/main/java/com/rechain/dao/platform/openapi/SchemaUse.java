@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out which of the named schemas are used in requests and which in responses. */
 final class SchemaUse {
-    static final String PLACE = "#/components/schemas/";
+    static final String REF_PREFIX = "#/components/schemas/";
 
     private final Map<String, Schema> schemas;
-    private final Set<String> sent = new HashSet<>();
-    private final Set<String> answered = new HashSet<>();
+    private final Set<String> inRequests = new HashSet<>();
+    private final Set<String> inResponses = new HashSet<>();
     private final List<MediaType> responseBodies = new ArrayList<>();
 
     private SchemaUse(Map<String, Schema> schemas) {
@@ -39,7 +39,7 @@ final class SchemaUse {
                     .forEach(use::add);
         }
         if (shared.getParameters() != null) {
-            shared.getParameters().values().forEach(each -> use.add(each.getSchema(), use.sent));
+            shared.getParameters().values().forEach(each -> use.add(each.getSchema(), use.inRequests));
         }
         if (shared.getResponses() != null) {
             shared.getResponses().values().forEach(use::add);
@@ -49,11 +49,11 @@ final class SchemaUse {
 
     /** Whether any request or response uses the schema. */
     boolean isUsed(String name) {
-        return sent.contains(name) || answered.contains(name);
+        return inRequests.contains(name) || inResponses.contains(name);
     }
 
     boolean isInRequests(String name) {
-        return sent.contains(name);
+        return inRequests.contains(name);
     }
 
     /** The response bodies that have a schema. */
@@ -64,17 +64,17 @@ final class SchemaUse {
     /** The schemas that are used in responses and not in requests. */
     Map<String, Schema> onlyInResponses() {
         Map<String, Schema> found = new TreeMap<>(schemas);
-        found.keySet().retainAll(answered);
-        found.keySet().removeAll(sent);
+        found.keySet().retainAll(inResponses);
+        found.keySet().removeAll(inRequests);
         return found;
     }
 
     private void add(Operation operation) {
         if (operation.getRequestBody() != null) {
-            add(operation.getRequestBody().getContent(), sent);
+            add(operation.getRequestBody().getContent(), inRequests);
         }
         if (operation.getParameters() != null) {
-            operation.getParameters().forEach(parameter -> add(parameter.getSchema(), sent));
+            operation.getParameters().forEach(parameter -> add(parameter.getSchema(), inRequests));
         }
         operation.getResponses().getAPIResponses().values().forEach(this::add);
     }
@@ -82,7 +82,7 @@ final class SchemaUse {
     private void add(APIResponse response) {
         if (response.getContent() != null) {
             responseBodies.addAll(response.getContent().getMediaTypes().values());
-            add(response.getContent(), answered);
+            add(response.getContent(), inResponses);
         }
     }
 
@@ -96,8 +96,8 @@ final class SchemaUse {
         if (schema == null) {
             return;
         }
-        if (schema.getRef() != null && schema.getRef().startsWith(PLACE)) {
-            String name = schema.getRef().substring(PLACE.length());
+        if (schema.getRef() != null && schema.getRef().startsWith(REF_PREFIX)) {
+            String name = schema.getRef().substring(REF_PREFIX.length());
             if (used.add(name)) {
                 add(schemas.get(name), used);
             }

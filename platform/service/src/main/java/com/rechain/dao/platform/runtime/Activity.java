@@ -12,23 +12,23 @@ public class Activity {
     public static final int QUIET_SECONDS = 4;
 
     private final long quietAfter;
-    private volatile long notedAt = System.nanoTime();
+    private volatile long lastUsedAt = System.nanoTime();
 
     public Activity(ActivityConfig config) {
         quietAfter = config.quietAfter().toNanos();
     }
 
     /** Records a request or an event. */
-    public void note() {
-        noteAt(System.nanoTime());
+    public void recordUse() {
+        recordUseAt(System.nanoTime());
     }
 
     /** Records activity at a time from {@link System#nanoTime}. */
-    public void noteAt(long nanos) {
-        notedAt = nanos;
+    public void recordUseAt(long nanos) {
+        lastUsedAt = nanos;
     }
 
     public boolean isQuiet() {
-        return System.nanoTime() - notedAt > quietAfter;
+        return System.nanoTime() - lastUsedAt > quietAfter;
     }
 }

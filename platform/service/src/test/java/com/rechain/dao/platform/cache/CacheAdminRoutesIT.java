@@ -126,7 +126,7 @@ class CacheAdminRoutesIT {
         await().atMost(LIMIT)
                 .until(() -> {
                     operator().post(operations + "/" + name + "/warm").then().statusCode(202);
-                    return cache.figures(List.of()).size().entries() == 1;
+                    return cache.statistics(List.of()).size().entries() == 1;
                 });
 
         // After a flush, it is loaded from its source without a request.
@@ -163,7 +163,7 @@ class CacheAdminRoutesIT {
         for (int i = 0; i < 2_000; i++) {
             cache.get(key);
         }
-        warmer.noteReads();
+        warmer.publishReadCounts();
         return key.toString()
                 .equals(
                         operator()

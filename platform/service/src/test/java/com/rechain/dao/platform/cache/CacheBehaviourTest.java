@@ -97,7 +97,7 @@ class CacheBehaviourTest {
 
         List.of(1, 1, 1, 1, 2).forEach(cache::get);
 
-        var reads = cache.figures(List.of()).reads();
+        var reads = cache.statistics(List.of()).reads();
         assertThat(List.of(reads.hits(), reads.misses(), reads.loads()))
                 .containsExactly(3L, 2L, 2L);
         assertThat(reads.meanLoadMillis()).isPositive();
@@ -113,8 +113,8 @@ class CacheBehaviourTest {
             now++;
             if (i % writeEvery == 0) {
                 int key = next();
-                stamps.invalidated("key:" + key, now);
-                cache.invalidated("key:" + key, now);
+                stamps.recordInvalidation("key:" + key, now);
+                cache.invalidate("key:" + key, now);
                 now++;
                 writes++;
             }

@@ -104,10 +104,10 @@ class RedisClusterIT {
         hotKeys.add(slots, "a", Map.of("x", 3L, "y", 5L));
         hotKeys.add(slots, "a", Map.of("x", 4L));
 
-        assertThat(hotKeys.most(slots, "a", 5))
+        assertThat(hotKeys.mostRead(slots, "a", 5))
                 .containsExactly(
                         new CacheStatistics.HotKey("x", 7), new CacheStatistics.HotKey("y", 5));
-        assertThat(hotKeys.most(slots, "b", 5)).isEmpty();
+        assertThat(hotKeys.mostRead(slots, "b", 5)).isEmpty();
     }
 
     private String aKeyOf(int node) {

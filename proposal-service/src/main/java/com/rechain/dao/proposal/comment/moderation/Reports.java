@@ -96,7 +96,7 @@ public class Reports {
     }
 
     /** A page of the reports that are not settled, oldest first. */
-    Page<ReportView> open(UUID spaceId, int limit, @Nullable String cursor) {
+    Page<ReportView> unsettled(UUID spaceId, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 3);
         Instant reportedAt = after == null ? BEGINNING : after.instant(0);
         UUID commentId = after == null ? Ids.BEFORE_ALL : after.uuid(1);

@@ -151,7 +151,7 @@ public final class Amendments {
     }
 
     /** Applies the outcome of an amendment's vote. After a void vote, it stays admitted. */
-    public void voted(MeetingAmendment amendment, MeetingVote vote) {
+    public void applyVoteOutcome(MeetingAmendment amendment, MeetingVote vote) {
         if (ProposalOutcome.SUCCEEDED.name().equals(vote.outcome())) {
             adopt(amendment, null);
         } else {

@@ -81,7 +81,7 @@ public class InternalMeetingResource {
     @Path("/results")
     @Operation(hidden = true)
     public Meeting decided(@PathParam("id") UUID id, DecidedVote vote) {
-        return votes.decided(
+        return votes.recordResult(
                 id,
                 vote.proposalId(),
                 vote.outcome(),
@@ -92,7 +92,7 @@ public class InternalMeetingResource {
     @Path("/cancellations")
     @Operation(hidden = true)
     public Meeting canceled(@PathParam("id") UUID id, MeetingsApi.Canceled vote) {
-        return votes.canceled(id, vote);
+        return votes.recordCancellation(id, vote);
     }
 
     @POST

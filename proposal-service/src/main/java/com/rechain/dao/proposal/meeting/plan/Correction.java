@@ -49,8 +49,8 @@ record Correction(MeetingChange change, Participant by) {
                         .distinct()
                         .filter(id ->
                                 !meeting.item(id)
-                                        .map(Correction::noticed)
-                                        .equals(wanted.item(id).map(Correction::noticed)))
+                                        .map(Correction::noticeFields)
+                                        .equals(wanted.item(id).map(Correction::noticeFields)))
                         .toList();
         List<CorrectedPart> parts = parts(meeting, wanted, itemIds);
         if (change.isPostal()) {
@@ -175,7 +175,7 @@ record Correction(MeetingChange change, Participant by) {
     }
 
     /** The fields of an item that appear in the notice, for comparison. */
-    private static List<?> noticed(MeetingItem item) {
+    private static List<?> noticeFields(MeetingItem item) {
         MeetingRules voting = item.voting();
         return Arrays.asList(
                 item.text().hash(),

@@ -36,7 +36,7 @@ public class InternalAmountResource {
                         meeting.items().stream()
                                 .anyMatch(item ->
                                         item.voting() != null
-                                                && WeightAmounts.areIn(
+                                                && WeightAmounts.hasAmounts(
                                                         item.voting().rules(), null)))
                 .map(meeting -> meeting.details().title())
                 .toList();

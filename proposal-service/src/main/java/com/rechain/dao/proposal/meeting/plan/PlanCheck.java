@@ -81,7 +81,7 @@ final class PlanCheck {
     List<MeetingItem> items() {
         List<@Nullable MeetingItemRequest> given = request.items();
         if (given == null || given.isEmpty() || given.size() > MeetingLimits.ITEMS) {
-            refuse("items", "count", "There must be 1 to %d items.".formatted(MeetingLimits.ITEMS));
+            addError("items", "count", "There must be 1 to %d items.".formatted(MeetingLimits.ITEMS));
             return List.of();
         }
         List<MeetingItem> items = new ArrayList<>();
@@ -93,21 +93,21 @@ final class PlanCheck {
         if (form == MeetingForm.POSTAL
                 && items.size() == given.size()
                 && items.stream().allMatch(item -> item.voting() == null)) {
-            refuse("items", "postal", "A postal meeting needs an item to vote on.");
+            addError("items", "postal", "A postal meeting needs an item to vote on.");
         }
         return items;
     }
 
     private void checkTimes(Instant start, Instant end) {
         if (start.isAfter(now.plus(YEAR))) {
-            refuse("startsAt", "lead-time", "The meeting must start within 366 days from now.");
+            addError("startsAt", "lead-time", "The meeting must start within 366 days from now.");
         } else if (!end.isAfter(start) || end.isAfter(start.plus(YEAR))) {
-            refuse(
+            addError(
                     "endsAt",
                     "voting-period",
                     "The end must be after the start, by at most 366 days.");
         } else if (!end.isAfter(now)) {
-            refuse(
+            addError(
                     request.endsAt() == null ? "startsAt" : "endsAt",
                     "future",
                     "The meeting would be over already. Send a later time.");
@@ -117,7 +117,7 @@ final class PlanCheck {
     private @Nullable Integer proxyLimit() {
         Integer limit = request.proxyLimit();
         if (limit != null && (limit < 0 || limit > MAX_PROXIES)) {
-            refuse("proxyLimit", "range", "It must be from 0 to %d.".formatted(MAX_PROXIES));
+            addError("proxyLimit", "range", "It must be from 0 to %d.".formatted(MAX_PROXIES));
         }
         return limit;
     }
@@ -130,7 +130,7 @@ final class PlanCheck {
                                 SystemName.APPROVAL,
                                 JsonNodeFactory.instance.objectNode().set("quorum", quorum))
                         instanceof Parsed.Refused<Rules>(List<Fault> faults)) {
-            faults.forEach(fault -> refuse(fault.place(), fault.rule(), fault.message()));
+            faults.forEach(fault -> addError(fault.place(), fault.rule(), fault.message()));
         }
         return quorum;
     }
@@ -138,7 +138,7 @@ final class PlanCheck {
     private Instant time(
             String field, @Nullable Instant given, Instant otherwise, boolean isRequired) {
         if (given == null && isRequired) {
-            refuse(field, "required", "It is missing.");
+            addError(field, "required", "It is missing.");
         }
         return (given == null ? otherwise : given).truncatedTo(ChronoUnit.MICROS);
     }
@@ -147,7 +147,7 @@ final class PlanCheck {
             String field, @Nullable String given, TextRule rule, boolean isRequired) {
         if (given == null || given.isBlank()) {
             if (isRequired) {
-                refuse(field, "required", "It must not be empty.");
+                addError(field, "required", "It must not be empty.");
             }
             return null;
         }
@@ -156,7 +156,7 @@ final class PlanCheck {
         return text;
     }
 
-    private void refuse(String field, String rule, String message) {
+    private void addError(String field, String rule, String message) {
         errors.add(new FieldError(field, rule, message));
     }
 }

@@ -70,7 +70,7 @@ public class PlanService {
             UUID spaceId,
             MeetingRequest request,
             MeetingOfficers officers,
-            Supplier<WeightScale> ofAmounts) {
+            Supplier<WeightScale> weightScale) {
         PlanCheck check = new PlanCheck(request, clock.instant());
         MeetingDetails details = check.details();
         List<MeetingItem> items = check.items();
@@ -85,7 +85,7 @@ public class PlanService {
                         spaceId,
                         Objects.requireNonNull(request.items()),
                         i -> "items[" + i + "]."));
-        WeightScale scale = ofAmounts.get();
+        WeightScale scale = weightScale.get();
         return new Meeting(
                 Ids.next(),
                 spaceId,

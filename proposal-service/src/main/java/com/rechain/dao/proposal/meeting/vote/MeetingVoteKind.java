@@ -97,7 +97,7 @@ class MeetingVoteKind implements VoteKind {
     }
 
     private void recordEnd(ProposalRow vote, MeetingVoteEnded ended) {
-        meetings.change(part(vote).meetingId(), change -> new VoteOrder(change).ended(ended));
+        meetings.change(part(vote).meetingId(), change -> new VoteOrder(change).recordEnd(ended));
     }
 
     private static MeetingPart part(ProposalRow vote) {

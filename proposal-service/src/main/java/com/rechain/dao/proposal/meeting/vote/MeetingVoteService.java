@@ -71,7 +71,7 @@ public class MeetingVoteService {
         new VoteOrder(change).openAll(by).forEach(vote -> publish(vote, change));
     }
 
-    public Meeting decided(
+    public Meeting recordResult(
             UUID id, UUID proposalId, ProposalOutcome outcome, CertifiedResult result) {
         ProposalRow vote = voteOf(id, proposalId);
         if (outcome.isFinal()) {
@@ -81,7 +81,7 @@ public class MeetingVoteService {
     }
 
     /** Cancels the proposal of a vote whose ballot box is canceled. Idempotent. */
-    public Meeting canceled(UUID id, MeetingsApi.Canceled vote) {
+    public Meeting recordCancellation(UUID id, MeetingsApi.Canceled vote) {
         stops.cancelUndecided(
                 voteOf(id, vote.proposalId()).id(), vote.by(), Refusals.reason(vote.reason()));
         return meetings.require(id);

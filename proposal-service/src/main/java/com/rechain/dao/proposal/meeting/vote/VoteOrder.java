@@ -123,7 +123,7 @@ public final class VoteOrder {
     }
 
     /** Records the outcome of a vote. Only the first report counts. */
-    public void ended(MeetingVoteEnded ended) {
+    public void recordEnd(MeetingVoteEnded ended) {
         Optional<MeetingVote> open =
                 change.meeting().vote(ended.proposalId()).filter(vote -> vote.outcome() == null);
         if (open.isEmpty()) {
@@ -148,7 +148,7 @@ public final class VoteOrder {
                         .filter(any -> any.votes().contains(decided))
                         .findFirst();
         if (amendment.isPresent()) {
-            new Amendments(change).voted(amendment.get(), decided);
+            new Amendments(change).applyVoteOutcome(amendment.get(), decided);
         } else if (decided.secondRound() == null
                 && decided.winners().isEmpty()
                 && !decided.countsForNothing()) {
@@ -167,20 +167,20 @@ public final class VoteOrder {
     }
 
     /** Determines the kind of the new vote. A repeat of a second round is a second round too. */
-    private static VoteKind kind(VoteKind asked, List<MeetingVote> earlier) {
+    private static VoteKind kind(VoteKind requested, List<MeetingVote> earlier) {
         MeetingVote last = earlier.isEmpty() ? null : earlier.getLast();
-        if (asked == VoteKind.SECOND_ROUND) {
+        if (requested == VoteKind.SECOND_ROUND) {
             Refusals.require(
                     withResult(earlier).limit(1).anyMatch(vote -> vote.secondRound() != null),
                     ProposalProblem.NO_SECOND_ROUND,
                     "The last vote has left no tie and no seat that its rules fill by a second round.");
-            return asked;
+            return requested;
         }
         if (last == null) {
             return VoteKind.FIRST;
         }
         Refusals.require(
-                asked == VoteKind.AGAIN || last.countsForNothing(),
+                requested == VoteKind.AGAIN || last.countsForNothing(),
                 ProposalProblem.ITEM_VOTED,
                 "It has been voted on. To repeat the vote, send the kind AGAIN.");
         return last.kind() == VoteKind.SECOND_ROUND ? VoteKind.SECOND_ROUND : VoteKind.AGAIN;

@@ -56,8 +56,8 @@ public class ProposalAccess {
     }
 
     /** Like {@link #ofSpace} for a secret URL, whose access ends when that membership ends. */
-    public SpaceAccess ofSpaceSince(UUID spaceId, UUID holder, Instant since) {
-        return ofSpaceWith(spaceId, () -> users.membershipSince(spaceId, holder, since));
+    public SpaceAccess ofSpaceSince(UUID spaceId, UUID userId, Instant since) {
+        return ofSpaceWith(spaceId, () -> users.membershipSince(spaceId, userId, since));
     }
 
     private SpaceAccess ofSpaceWith(UUID spaceId, Supplier<Membership> membership) {

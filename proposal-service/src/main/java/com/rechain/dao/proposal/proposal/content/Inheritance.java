@@ -12,15 +12,15 @@ public final class Inheritance {
     private Inheritance() {}
 
     /** The wording with only the given choices. An election also drops the others' sections. */
-    public static Wording among(List<String> left, Wording before, boolean isElection) {
-        List<String> out = before.choices().stream().filter(name -> !left.contains(name)).toList();
+    public static Wording among(List<String> remaining, Wording before, boolean isElection) {
+        List<String> removed = before.choices().stream().filter(name -> !remaining.contains(name)).toList();
         return new Wording(
                 before.title(),
-                isElection && !out.isEmpty()
-                        ? CandidateSections.without(out, before.body())
+                isElection && !removed.isEmpty()
+                        ? CandidateSections.without(removed, before.body())
                         : before.body(),
                 before.system(),
-                left,
+                remaining,
                 before.labels(),
                 before.rules(),
                 before.startsAt(),

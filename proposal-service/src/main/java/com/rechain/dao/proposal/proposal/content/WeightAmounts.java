@@ -26,12 +26,12 @@ public final class WeightAmounts {
     }
 
     /** Whether the meaning of a wording depends on the decimals of weights. */
-    public static boolean areIn(Wording wording) {
-        return areIn(rules(wording), wording.plan().actionsJson());
+    public static boolean hasAmounts(Wording wording) {
+        return hasAmounts(rules(wording), wording.plan().actionsJson());
     }
 
     /** Whether unvalidated rules or actions contain an amount of weight. */
-    public static boolean areIn(@Nullable JsonNode rules, @Nullable JsonNode actions) {
+    public static boolean hasAmounts(@Nullable JsonNode rules, @Nullable JsonNode actions) {
         return (rules != null && !RuleAmounts.inRules(rules).isEmpty())
                 || (actions != null
                         && actions.valueStream()
@@ -41,7 +41,7 @@ public final class WeightAmounts {
 
     /** Converts the wording's amounts to other decimals, without changing their meaning. */
     public static Outcome convert(Wording wording, int from, int to) {
-        if (from == to || !areIn(wording)) {
+        if (from == to || !hasAmounts(wording)) {
             return new Outcome.Converted(wording);
         }
         List<Action> actions = new ArrayList<>(wording.plan().actions());

@@ -129,7 +129,7 @@ public final class ContentCheck {
         }
         Optional<SystemName> system = VotingSystems.named(name);
         if (system.isEmpty()) {
-            refuse(
+            addError(
                     "system",
                     "known-system",
                     "There is no such voting system. Choose one of: "
@@ -157,16 +157,16 @@ public final class ContentCheck {
                     COPELAND,
                     SCHULZE,
                     BUDGET -> {
-                int most = VotingSystem.of(system).mostOptions();
-                int least =
+                int max = VotingSystem.of(system).mostOptions();
+                int min =
                         system == SystemName.APPROVAL && rules.map(Rules::isElection).orElse(true)
                                 ? 1
                                 : 2;
-                if (given.size() < least || given.size() > most) {
-                    refuse(
+                if (given.size() < min || given.size() > max) {
+                    addError(
                             "choices",
                             "count",
-                            "There must be " + least + " to " + most + " choices.");
+                            "There must be " + min + " to " + max + " choices.");
                 }
                 yield optionTexts(given);
             }
@@ -183,7 +183,7 @@ public final class ContentCheck {
 
     private List<String> fixed(List<@Nullable String> given, List<String> choices) {
         if (!given.isEmpty() && !given.equals(choices)) {
-            refuse(
+            addError(
                     "choices",
                     "fixed-choices",
                     "This vote has fixed choices: "
@@ -198,7 +198,7 @@ public final class ContentCheck {
         if (errors.isEmpty()
                 && VotingSystem.of(rules.system()).checkOptions(choices.size(), rules)
                         instanceof Parsed.Refused<Integer>(List<Fault> faults)) {
-            faults.forEach(fault -> refuse(fault.place(), fault.rule(), fault.message()));
+            faults.forEach(fault -> addError(fault.place(), fault.rule(), fault.message()));
         }
         if (RunoffRules.isRequiredBy(rules) && !RunoffRules.isPossibleUnder(rules)) {
             errors.add(RuleErrors.runoffImpossible());
@@ -208,7 +208,7 @@ public final class ContentCheck {
     private List<String> labels() {
         List<@Nullable String> given = given(content.labels());
         if (given.size() > MAX_LABELS) {
-            refuse("labels", "count", "At most " + MAX_LABELS + " labels are allowed.");
+            addError("labels", "count", "At most " + MAX_LABELS + " labels are allowed.");
         }
         return distinct("labels", given, LABEL, label -> label);
     }
@@ -236,24 +236,24 @@ public final class ContentCheck {
         List<String> texts = new ArrayList<>();
         Map<String, Integer> seen = new HashMap<>();
         for (int i = 0; i < given.size(); i++) {
-            String place = field + "[" + i + "]";
-            String text = text(place, given.get(i), rule);
+            String fieldPath = field + "[" + i + "]";
+            String text = text(fieldPath, given.get(i), rule);
             if (text == null) {
                 continue;
             }
             Integer other = seen.putIfAbsent(identity.apply(text), i);
             if (other != null) {
-                refuse(place, "distinct", same(text, given.get(other), field + "[" + other + "]"));
+                addError(fieldPath, "distinct", duplicateMessage(text, given.get(other), field + "[" + other + "]"));
             }
             texts.add(text);
         }
         return texts;
     }
 
-    private static String same(String text, @Nullable String other, String place) {
+    private static String duplicateMessage(String text, @Nullable String other, String fieldPath) {
         return text.equals(other)
                 ? "It is in the list twice."
-                : "It looks like " + place + ". Change it so that voters can tell them apart.";
+                : "It looks like " + fieldPath + ". Change it so that voters can tell them apart.";
     }
 
     private @Nullable String text(String field, @Nullable String given, TextRule rule) {
@@ -267,12 +267,12 @@ public final class ContentCheck {
 
     private <T> @Nullable T required(String field, @Nullable T given) {
         if (given == null) {
-            refuse(field, "required", "It is missing.");
+            addError(field, "required", "It is missing.");
         }
         return given;
     }
 
-    private void refuse(String field, String rule, String message) {
+    private void addError(String field, String rule, String message) {
         errors.add(new FieldError(field, rule, message));
     }
 }

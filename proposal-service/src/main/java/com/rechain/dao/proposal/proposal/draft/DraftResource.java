@@ -151,7 +151,7 @@ public class DraftResource {
         UUID userId = caller.require().userId();
         IfMatch expected = new IfMatch(ifMatch);
         AccessOutcome found = access.onPrimary(id, userId);
-        Response refusal = refuse(found, id, userId);
+        Response refusal = refusalFor(found, id, userId);
         if (refusal != null) {
             return refusal;
         }
@@ -181,7 +181,7 @@ public class DraftResource {
     public Response discard(
             @PathParam("id") UUID id, @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch) {
         UUID userId = caller.require().userId();
-        Response refusal = refuse(access.onPrimary(id, userId), id, userId);
+        Response refusal = refusalFor(access.onPrimary(id, userId), id, userId);
         return refusal == null
                 ? response(drafts.discard(userId, id, new IfMatch(ifMatch)))
                 : refusal;
@@ -190,7 +190,7 @@ public class DraftResource {
     /**
      * A 404 if the caller may not see the proposal, a 403 if they are not its author, else null.
      */
-    private static @Nullable Response refuse(AccessOutcome found, UUID id, UUID userId) {
+    private static @Nullable Response refusalFor(AccessOutcome found, UUID id, UUID userId) {
         return switch (found) {
             case AccessOutcome.Hidden _ -> ProblemResponses.of(AccessOutcome.notFound(id));
             case AccessOutcome.Unknown _ ->

@@ -61,7 +61,7 @@ public class DraftScales {
      */
     @Nullable WeightScale ofRequest(
             UUID spaceId, @Nullable JsonNode rules, @Nullable JsonNode actions) {
-        return WeightAmounts.areIn(rules, actions) ? present(spaceId) : null;
+        return WeightAmounts.hasAmounts(rules, actions) ? currentScale(spaceId) : null;
     }
 
     /** Like {@link #ofRequest} for a patch. A new quorum base can turn a count into a weight. */
@@ -72,7 +72,7 @@ public class DraftScales {
                         && stored != null
                         && StrictJson.parse(stored).orElseThrow().path("quorum").has("amount");
         return changesBase
-                ? present(draft.spaceId())
+                ? currentScale(draft.spaceId())
                 : ofRequest(draft.spaceId(), patch.get("rules"), patch.get("actions"));
     }
 
@@ -117,7 +117,7 @@ public class DraftScales {
                     .lock(id)
                     .filter(found ->
                             found.status() == ProposalStatus.DRAFT
-                                    && WeightAmounts.areIn(found.wording()))
+                                    && WeightAmounts.hasAmounts(found.wording()))
                     .ifPresent(draft -> {
                         draft.convertTo(new WeightScale(space.decimals(), draft.scale().unit()));
                         changes.fire(new ProposalChanged(id, space.spaceId(), Transition.EDITED));
@@ -125,7 +125,7 @@ public class DraftScales {
         }
     }
 
-    private WeightScale present(UUID spaceId) {
+    private WeightScale currentScale(UUID spaceId) {
         if (users.space(spaceId) instanceof SpaceLookup.Known space) {
             return space.scale();
         }

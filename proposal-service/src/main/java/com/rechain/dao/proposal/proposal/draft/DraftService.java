@@ -80,7 +80,7 @@ public class DraftService {
         return switch (DraftScales.converted(check(content, true, now), decimals, scale)) {
             case Verdict.Invalid(List<FieldError> errors) -> new DraftOutcome.Malformed(errors);
             case Verdict.Valid(Wording wording) ->
-                    created(
+                    insertDraft(
                             new Proposal.Identity(
                                     Ids.next(),
                                     spaceId,
@@ -103,7 +103,7 @@ public class DraftService {
             UUID editorId, UUID id, IfMatch expected, JsonNode patch, @Nullable WeightScale scale)
             throws JsonProcessingException {
         Optional<Proposal> found = proposals.lock(id);
-        Optional<DraftOutcome> refusal = refuse(found, editorId, id, expected);
+        Optional<DraftOutcome> refusal = refusalFor(found, editorId, id, expected);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -122,7 +122,7 @@ public class DraftService {
             case Verdict.Invalid(List<FieldError> errors) -> new DraftOutcome.Malformed(errors);
             case Verdict.Valid(Wording wording) -> {
                 draft.convertTo(target);
-                yield rewritten(draft, wording, editorId, now);
+                yield updateDraft(draft, wording, editorId, now);
             }
         };
     }
@@ -131,7 +131,7 @@ public class DraftService {
     @Transactional
     public DraftOutcome discard(UUID authorId, UUID id, IfMatch expected) {
         Optional<Proposal> found = proposals.lock(id);
-        Optional<DraftOutcome> refusal = refuse(found, authorId, id, expected);
+        Optional<DraftOutcome> refusal = refusalFor(found, authorId, id, expected);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -155,40 +155,40 @@ public class DraftService {
         changes.fire(new ProposalChanged(draft.id(), draft.spaceId(), Transition.DISCARDED));
     }
 
-    private DraftOutcome created(
+    private DraftOutcome insertDraft(
             Proposal.Identity identity, Wording wording, @Nullable WeightScale scale, Instant now) {
         Proposal draft = Proposal.draft(identity, wording, now);
         draft.setScale(scale == null ? WeightScale.PLAIN : scale);
         proposals.persistAndFlush(draft);
-        return written(draft, identity.authorId(), Transition.DRAFTED, now);
+        return recordVersion(draft, identity.authorId(), Transition.DRAFTED, now);
     }
 
-    private DraftOutcome rewritten(Proposal draft, Wording wording, UUID editorId, Instant now) {
+    private DraftOutcome updateDraft(Proposal draft, Wording wording, UUID editorId, Instant now) {
         SortKeys before = draft.sortKeys();
         draft.rewrite(wording, now);
         proposals.flush();
-        DraftOutcome outcome = written(draft, editorId, Transition.EDITED, now);
-        sorting.keep(draft.id(), before, draft.sortKeys(), now);
+        DraftOutcome outcome = recordVersion(draft, editorId, Transition.EDITED, now);
+        sorting.recordIfChanged(draft.id(), before, draft.sortKeys(), now);
         return outcome;
     }
 
-    private DraftOutcome written(
+    private DraftOutcome recordVersion(
             Proposal draft, UUID editorId, Transition transition, Instant now) {
         proposals.index(draft);
-        versions.keep(draft, editorId, now);
+        versions.save(draft, editorId, now);
         changes.fire(new ProposalChanged(draft.id(), draft.spaceId(), transition));
         return new DraftOutcome.Written(ProposalView.of(ProposalRow.of(draft), now));
     }
 
-    private Optional<DraftOutcome> refuse(
+    private Optional<DraftOutcome> refusalFor(
             Optional<Proposal> found, UUID callerId, UUID id, IfMatch expected) {
         Instant now = clock.instant();
         return found.filter(proposal -> proposal.authorId().equals(callerId))
-                .map(proposal -> refuse(proposal, expected, now))
+                .map(proposal -> refusalFor(proposal, expected, now))
                 .orElseGet(() -> Optional.of(new DraftOutcome.Hidden(id)));
     }
 
-    private Optional<DraftOutcome> refuse(Proposal proposal, IfMatch expected, Instant now) {
+    private Optional<DraftOutcome> refusalFor(Proposal proposal, IfMatch expected, Instant now) {
         String etag = ProposalView.of(ProposalRow.of(proposal), now).etag();
         if (proposal.status() != ProposalStatus.DRAFT) {
             return Optional.of(new DraftOutcome.NotADraft(proposal.id(), proposal.stateAt(now)));

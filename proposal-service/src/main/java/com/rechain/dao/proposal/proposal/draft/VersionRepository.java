@@ -36,7 +36,7 @@ public class VersionRepository {
      * files that it refers to.
      */
     @Transactional(TxType.MANDATORY)
-    public void keep(Proposal proposal, UUID editorId, Instant now) {
+    public void save(Proposal proposal, UUID editorId, Instant now) {
         String content = contentOf(proposal);
         entities.createNativeQuery(KEEP)
                 .setParameter("proposal", Ids.toBytes(proposal.id()))

@@ -133,7 +133,7 @@ public class ExecutionResource {
         return AccessResponses.whenVisible(
                 access.onPrimary(id, userId),
                 id,
-                row -> asAdmin(row, userId, () -> executions.done(id, position, userId, note)));
+                row -> asAdmin(row, userId, () -> executions.markDone(id, position, userId, note)));
     }
 
     private Response asAdmin(ProposalRow row, UUID userId, Supplier<ExecutionOutcome> request) {

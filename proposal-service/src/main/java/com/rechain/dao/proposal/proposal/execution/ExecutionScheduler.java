@@ -54,7 +54,7 @@ public class ExecutionScheduler {
         try {
             Optional<Claim> claim = Optional.of(first);
             while (claim.isPresent() && !work.isStopping()) {
-                Optional<LeasedAction> next = executions.next(claim.get());
+                Optional<LeasedAction> next = executions.beginNextAction(claim.get());
                 claim = next.flatMap(leased -> executions.recordResult(leased, runner.run(leased)));
             }
         } catch (RuntimeException e) {

@@ -93,7 +93,7 @@ public class ExecutionService {
 
     /** Begins an attempt at the next action and renews the lease; empty if none can run now. */
     @Transactional
-    Optional<LeasedAction> next(Claim claim) {
+    Optional<LeasedAction> beginNextAction(Claim claim) {
         Instant now = clock.instant();
         Proposal proposal = proposals.lock(claim.proposalId()).orElseThrow();
         if (!proposal.lease().isHeldUntil(claim.leasedUntil())) {
@@ -141,7 +141,7 @@ public class ExecutionService {
         actions.end(leased, result, now);
         if (result instanceof ActionResult.Done) {
             // The action is done, even if another instance holds the lease by now.
-            actions.done(leased.proposalId(), leased.position(), null, null, now);
+            actions.markDone(leased.proposalId(), leased.position(), null, null, now);
         }
         if (!proposal.lease().isHeldUntil(leased.leasedUntil())) {
             return Optional.empty();
@@ -153,22 +153,22 @@ public class ExecutionService {
             }
             case ActionResult.Done _ -> Optional.of(new Claim(proposal.id(), leased.leasedUntil()));
             case ActionResult.Unsure _ when leased.tries() < config.tries() -> {
-                proposal.checkAgainAt(earlier(now.plus(wait(leased.tries())), proposal), now);
+                proposal.checkAgainAt(cappedAtExpiry(now.plus(backoffAfter(leased.tries())), proposal), now);
                 yield Optional.empty();
             }
             case ActionResult.Unsure(String detail) -> {
-                falter(proposal, leased, detail, now);
+                recordFailure(proposal, leased, detail, now);
                 yield Optional.empty();
             }
             case ActionResult.Refused(String detail) -> {
-                falter(proposal, leased, detail, now);
+                recordFailure(proposal, leased, detail, now);
                 yield Optional.empty();
             }
         };
     }
 
     private Optional<Claim> claim(Proposal proposal, Instant now) {
-        Timelock lock = lock(proposal);
+        Timelock lock = timelockOf(proposal);
         if (!now.isBefore(lock.expiresAt()) && firstOpen(proposal).isEmpty()) {
             // All actions are done, and the last one began before the deadline.
             finish(proposal, now);
@@ -181,7 +181,7 @@ public class ExecutionService {
             return Optional.empty();
         }
         if (!isPredecessorDone(proposal)) {
-            proposal.checkAgainAt(earlier(now.plus(config.backoff()), proposal), now);
+            proposal.checkAgainAt(cappedAtExpiry(now.plus(config.backoff()), proposal), now);
             return Optional.empty();
         }
         if (needsAdmin(proposal)) {
@@ -220,18 +220,18 @@ public class ExecutionService {
 
     /** Ends the lease, so that requests of users, such as a veto, are not refused. */
     private static void waitForAdmin(Proposal proposal, Instant now) {
-        proposal.checkAgainAt(lock(proposal).expiresAt(), now);
+        proposal.checkAgainAt(timelockOf(proposal).expiresAt(), now);
     }
 
     private void finish(Proposal proposal, Instant now) {
-        proposal.execute(now);
+        proposal.markExecuted(now);
         events.executed(proposal, now);
         fire(proposal, Transition.EXECUTED);
     }
 
-    private void falter(Proposal proposal, LeasedAction leased, String detail, Instant now) {
-        actions.fail(proposal.id(), leased.position());
-        proposal.falter(now);
+    private void recordFailure(Proposal proposal, LeasedAction leased, String detail, Instant now) {
+        actions.markFailed(proposal.id(), leased.position());
+        proposal.markActionFailed(now);
         events.executionFailed(proposal, leased.position(), detail, now);
         fire(proposal, Transition.FALTERED);
     }
@@ -241,19 +241,19 @@ public class ExecutionService {
     }
 
     private static boolean isOpen(Proposal proposal, Instant now) {
-        return proposal.status().isPendingExecution() && lock(proposal).isOpenAt(now);
+        return proposal.status().isPendingExecution() && timelockOf(proposal).isOpenAt(now);
     }
 
-    private Duration wait(int tries) {
+    private Duration backoffAfter(int tries) {
         return config.backoff().multipliedBy(1L << Math.min(tries - 1, MAX_DOUBLINGS));
     }
 
-    private static Instant earlier(Instant wanted, Proposal proposal) {
-        Instant expiresAt = lock(proposal).expiresAt();
+    private static Instant cappedAtExpiry(Instant wanted, Proposal proposal) {
+        Instant expiresAt = timelockOf(proposal).expiresAt();
         return wanted.isBefore(expiresAt) ? wanted : expiresAt;
     }
 
-    private static Timelock lock(Proposal proposal) {
+    private static Timelock timelockOf(Proposal proposal) {
         return Objects.requireNonNull(proposal.timelock(), "The proposal has no timelock");
     }
 }

@@ -56,7 +56,7 @@ public class ManualExecution {
 
     /** Marks the manual action at {@code position} as done. */
     @Transactional
-    ExecutionOutcome done(UUID id, int position, UUID by, String note) {
+    ExecutionOutcome markDone(UUID id, int position, UUID by, String note) {
         Instant now = clock.instant();
         Proposal proposal = proposals.lock(id).orElse(null);
         if (proposal == null) {
@@ -69,7 +69,7 @@ public class ManualExecution {
         if (!isTurnOf(proposal, position)) {
             return new ExecutionOutcome.NotItsTurn(position);
         }
-        actions.done(id, position, by, note, now);
+        actions.markDone(id, position, by, note, now);
         return continueNow(proposal, now);
     }
 

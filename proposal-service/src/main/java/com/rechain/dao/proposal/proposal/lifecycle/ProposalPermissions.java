@@ -72,7 +72,7 @@ public class ProposalPermissions {
     }
 
     /** Whether {@code userId} may publish the proposal, and under which settings. */
-    public PublishPermission publish(ProposalRow row, UUID userId) {
+    public PublishPermission checkPublishing(ProposalRow row, UUID userId) {
         if (!row.isWrittenBy(userId)) {
             return new PublishPermission.Refused(
                     PlatformProblem.FORBIDDEN.with("Only the author may publish the proposal."));

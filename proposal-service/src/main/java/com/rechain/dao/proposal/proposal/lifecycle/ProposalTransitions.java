@@ -57,12 +57,12 @@ public class ProposalTransitions {
     private LifecycleOutcome apply(Step step, Proposal proposal, Instant now) {
         SortKeys before = proposal.sortKeys();
         LifecycleOutcome outcome = step.apply(proposal, now);
-        sorting.keep(proposal.id(), before, proposal.sortKeys(), now);
+        sorting.recordIfChanged(proposal.id(), before, proposal.sortKeys(), now);
         return outcome;
     }
 
     /** Stores the changed {@code proposal} and fires {@link ProposalChanged}. */
-    public LifecycleOutcome done(Proposal proposal, Transition transition, Instant now) {
+    public LifecycleOutcome saveAndAnnounce(Proposal proposal, Transition transition, Instant now) {
         proposals.flush();
         if (transition == Transition.CANCELED) {
             ProposalRow vote = ProposalRow.of(proposal);

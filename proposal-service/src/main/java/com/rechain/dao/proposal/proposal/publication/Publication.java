@@ -72,7 +72,7 @@ public record Publication(
                 row.enactment().actionsHash(),
                 row.enactment().terms(),
                 row.links().runoffOf(),
-                WeightAmounts.areIn(wording) ? row.scale().decimals() : null,
+                WeightAmounts.hasAmounts(wording) ? row.scale().decimals() : null,
                 row.meeting());
     }
 }

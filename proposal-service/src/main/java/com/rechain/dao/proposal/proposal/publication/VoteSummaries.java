@@ -78,7 +78,7 @@ class VoteSummaries {
                 Columns.instantOrNull(row, "electorate_ready_at") == null
                         || RunoffRules.mayFollow(rules);
         return waits
-                        && WeightAmounts.areIn(
+                        && WeightAmounts.hasAmounts(
                                 rules.toJson(),
                                 ActionPlan.parse(row.getString("plan")).actionsJson())
                 ? Optional.of(row.getLong("number"))

@@ -34,7 +34,7 @@ public class SortKeyHistory {
      * committed.
      */
     @Transactional(TxType.MANDATORY)
-    public void keep(UUID proposalId, SortKeys before, SortKeys after, Instant now) {
+    public void recordIfChanged(UUID proposalId, SortKeys before, SortKeys after, Instant now) {
         if (before.equals(after)) {
             return;
         }

@@ -53,8 +53,8 @@ public enum ProposalState {
             case VETOED -> VETOED;
             case EXECUTED -> EXECUTED;
             case CONCLUDED -> decided(row.outcome());
-            case TIMELOCKED -> locked(lock(row), QUEUED, now);
-            case FALTERED -> locked(lock(row), EXECUTED_WITH_ERRORS, now);
+            case TIMELOCKED -> locked(timelockOf(row), QUEUED, now);
+            case FALTERED -> locked(timelockOf(row), EXECUTED_WITH_ERRORS, now);
             case PUBLISHED -> row.outcome() == null ? running(row, now) : decided(row.outcome());
         };
     }
@@ -78,7 +78,7 @@ public enum ProposalState {
         return outcome.state();
     }
 
-    private static Timelock lock(Timeline row) {
+    private static Timelock timelockOf(Timeline row) {
         return Objects.requireNonNull(row.timelock(), "The proposal has no timelock");
     }
 

@@ -32,11 +32,11 @@ public final class ProposalListQuery {
      * A label with up to this many proposals is read completely and sorted. For a more common one,
      * it is faster to read proposals in the order of the list and to skip those without the label.
      */
-    private static final int SORTED = 1_000;
+    private static final int MAX_RARE_LABEL_COUNT = 1_000;
 
     private static final String IS_COMMON =
             "SELECT COUNT(*) FROM (SELECT 1 FROM proposal_label WHERE label = ? LIMIT %d) AS counted"
-                    .formatted(SORTED + 1);
+                    .formatted(MAX_RARE_LABEL_COUNT + 1);
 
     private final ProposalFilter filter;
     private final ListSort sort;
@@ -87,13 +87,13 @@ public final class ProposalListQuery {
 
     private static boolean isCommon(Connection connection, String label) throws SQLException {
         return Sql.of(IS_COMMON).with(label).first(connection, row -> row.getInt(1)).orElse(0)
-                > SORTED;
+                > MAX_RARE_LABEL_COUNT;
     }
 
     private List<ListRow> read(Connection connection) throws SQLException {
         // On a later page, sort by the keys as they were when the first page was read.
         Long changes = keysChange && cursor != null ? cursor.changes() : null;
-        Sql sql = changes == null ? byPresentKeys() : byKeysAt(changes);
+        Sql sql = changes == null ? byCurrentKeys() : byKeysAt(changes);
         return sql.list(connection, row -> row(row, changes));
     }
 
@@ -107,7 +107,7 @@ public final class ProposalListQuery {
                 changes != null && shown != null && shown < changes);
     }
 
-    private Sql byPresentKeys() {
+    private Sql byCurrentKeys() {
         String key = "p." + sort.column();
         Sql ids = Sql.of("SELECT STRAIGHT_JOIN p.id FROM ").add(tables());
         filter(ids, labelFirst);

@@ -75,10 +75,10 @@ public class SpaceDirectory {
     public DirectoryLookup find(UUID id) {
         return cache.get(id)
                 .<DirectoryLookup>map(DirectoryLookup.Known::new)
-                .orElseGet(() -> ask(id));
+                .orElseGet(() -> fetchAndStore(id));
     }
 
-    private DirectoryLookup ask(UUID id) {
+    private DirectoryLookup fetchAndStore(UUID id) {
         MemoryFirst.leaveEventLoop();
         return switch (users.spaceWithoutBulkhead(id)) {
             case SpaceLookup.Known space -> store(space);

@@ -45,7 +45,7 @@ public class SpacePermissions {
                                     "For this, you need the role "
                                             + least
                                             + " or higher in the space."));
-            case Membership.NotMember _ -> refuseStranger(spaceId);
+            case Membership.NotMember _ -> refuseNonMember(spaceId);
             case Membership.Unknown _ -> refuse(ProposalProblem.membershipUnknown());
         };
     }
@@ -76,7 +76,7 @@ public class SpacePermissions {
         };
     }
 
-    private PermissionOutcome refuseStranger(UUID spaceId) {
+    private PermissionOutcome refuseNonMember(UUID spaceId) {
         return switch (spaces.find(spaceId)) {
             case DirectoryLookup.Known(SpaceReference space)
                     when space.visibility() != SpaceVisibility.PRIVATE ->

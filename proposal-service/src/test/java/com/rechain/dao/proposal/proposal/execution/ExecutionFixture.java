@@ -51,7 +51,7 @@ final class ExecutionFixture {
 
     /** Sets the challenge period, the delay and the grace of the space, in seconds. */
     static void settle(FakeSpace space, int challenge, int delay, int grace) {
-        space.settle(SETTINGS.formatted(challenge, delay, grace));
+        space.changeSettings(SETTINGS.formatted(challenge, delay, grace));
     }
 
     static Map<String, Object> note(String text) {

@@ -67,22 +67,22 @@ class LeaseIT {
         Instant begun = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.MICROS);
         clock.stopAt(begun);
         Claim first = claimed(id).orElseThrow();
-        LeasedAction interrupted = executions.next(first).orElseThrow();
+        LeasedAction interrupted = executions.beginNextAction(first).orElseThrow();
 
         clock.stopAt(interrupted.leasedUntil().minus(1, ChronoUnit.MICROS));
         assertThat(interrupted.leasedUntil()).isEqualTo(begun.plus(LEASE));
         assertThat(claimed(id)).isEmpty();
         clock.stopAt(interrupted.leasedUntil());
         Claim second = claimed(id).orElseThrow();
-        LeasedAction again = executions.next(second).orElseThrow();
-        assertThat(executions.next(first)).isEmpty();
+        LeasedAction again = executions.beginNextAction(second).orElseThrow();
+        assertThat(executions.beginNextAction(first)).isEmpty();
 
         assertThat(again.executionId()).isEqualTo(interrupted.executionId());
         assertThat(again.attempt()).isEqualTo(2);
         assertThat(executions.recordResult(interrupted, new ActionResult.Refused("late")))
                 .isEmpty();
         Claim next = executions.recordResult(again, new ActionResult.Done("fine")).orElseThrow();
-        assertThat(executions.next(next)).isEmpty();
+        assertThat(executions.beginNextAction(next)).isEmpty();
         given().get(PROPOSAL + "/execution", id)
                 .then()
                 .body("state", equalTo("EXECUTED"))
@@ -96,7 +96,7 @@ class LeaseIT {
         UUID owner = space.aMember("OWNER", 1);
         UUID id = succeeded(space, aRole());
         Claim claim = claimed(id).orElseThrow();
-        LeasedAction leased = executions.next(claim).orElseThrow();
+        LeasedAction leased = executions.beginNextAction(claim).orElseThrow();
 
         for (String move : List.of("veto", "cancel")) {
             as(guardian)
@@ -118,7 +118,7 @@ class LeaseIT {
         executions.recordResult(leased, new ActionResult.Unsure("away"));
 
         veto(guardian, id, "Stop.").statusCode(200).body("state", equalTo("VETOED"));
-        assertThat(executions.next(claim)).isEmpty();
+        assertThat(executions.beginNextAction(claim)).isEmpty();
     }
 
     @Test
@@ -134,7 +134,7 @@ class LeaseIT {
                 .post(PROPOSAL + "/actions/1/done", id)
                 .then()
                 .statusCode(202);
-        LeasedAction role = executions.next(claimed(id).orElseThrow()).orElseThrow();
+        LeasedAction role = executions.beginNextAction(claimed(id).orElseThrow()).orElseThrow();
         assertThat(executions.recordResult(role, new ActionResult.Done("fine"))).isEmpty();
         veto(guardian, id, "Stop.").statusCode(200).body("state", equalTo("VETOED"));
     }
@@ -142,7 +142,7 @@ class LeaseIT {
     @Test
     void noWebhookIsSentBeforeTheEta() {
         FakeSpace space = users.aSpace();
-        space.settle(
+        space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","actionsRole":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},\
                 "timelock":{"challengeSeconds":5,"minDelaySeconds":5,"graceSeconds":60,"vetoRoles":["GUARDIAN"]}}\
@@ -164,7 +164,7 @@ class LeaseIT {
     @ValueSource(booleans = {false, true})
     void whatIsBegunInTimeAndDoneIsExecutedThoughItTookLonger(boolean brokenOff) {
         FakeSpace space = users.aSpace();
-        space.settle(
+        space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","actionsRole":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},\
                 "timelock":{"challengeSeconds":0,"minDelaySeconds":0,"graceSeconds":60,"vetoRoles":["GUARDIAN"]}}\
@@ -176,7 +176,7 @@ class LeaseIT {
                                 .get(PROPOSAL, id)
                                 .path("timelock.expiresAt"));
         clock.stopAt(expiresAt.minus(1, ChronoUnit.MICROS));
-        LeasedAction last = executions.next(claimed(id).orElseThrow()).orElseThrow();
+        LeasedAction last = executions.beginNextAction(claimed(id).orElseThrow()).orElseThrow();
 
         clock.stopAt(expiresAt);
         Claim claim = executions.recordResult(last, new ActionResult.Done("fine")).orElseThrow();
@@ -184,7 +184,7 @@ class LeaseIT {
             clock.stopAt(claim.leasedUntil());
             assertThat(claimed(id)).isEmpty();
         } else {
-            assertThat(executions.next(claim)).isEmpty();
+            assertThat(executions.beginNextAction(claim)).isEmpty();
         }
 
         given().get(PROPOSAL + "/execution", id).then().body("state", equalTo("EXECUTED"));

@@ -66,7 +66,7 @@ class BoundaryIT {
     @Test
     void theTimelockOpensAndClosesOnTheMicrosecond() {
         FakeSpace space = users.aSpace();
-        space.settle(SETTINGS);
+        space.changeSettings(SETTINGS);
         UUID author = space.aMember(1);
         UUID owner = space.aMember("OWNER", 1);
         Map<String, Object> draft = draft(space.id());

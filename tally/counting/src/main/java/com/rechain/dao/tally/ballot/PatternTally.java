@@ -27,8 +27,8 @@ public final class PatternTally implements Tally {
                 choice,
                 count,
                 (before, more) -> {
-                    Count now = before.plus(more);
-                    return now.isZero() ? null : now;
+                    Count sum = before.plus(more);
+                    return sum.isZero() ? null : sum;
                 });
     }
 

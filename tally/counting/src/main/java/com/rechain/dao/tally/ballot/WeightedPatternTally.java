@@ -37,8 +37,8 @@ public final class WeightedPatternTally implements Tally {
                 new Pattern(choice, each[0]),
                 count.ballots(),
                 (before, more) -> {
-                    long now = Math.addExact(before, more);
-                    return now == 0 ? null : now;
+                    long updated = Math.addExact(before, more);
+                    return updated == 0 ? null : updated;
                 });
     }
 

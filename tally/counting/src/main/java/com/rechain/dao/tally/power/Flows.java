@@ -113,7 +113,7 @@ public final class Flows {
         return step.stream()
                 .filter(flow -> owners.getOrDefault(flow.ownerId(), 0) <= MOST_PER_OWNER)
                 .filter(flow ->
-                        hands(flow).stream()
+                        intermediaries(flow).stream()
                                 .allMatch(
                                         hand -> through.getOrDefault(hand, 0) <= MOST_THROUGH_ONE))
                 .toList();
@@ -121,10 +121,10 @@ public final class Flows {
 
     private static void count(Flow flow, Map<UUID, Integer> owners, Map<UUID, Integer> through) {
         owners.merge(flow.ownerId(), 1, Integer::sum);
-        hands(flow).forEach(hand -> through.merge(hand, 1, Integer::sum));
+        intermediaries(flow).forEach(hand -> through.merge(hand, 1, Integer::sum));
     }
 
-    private static List<UUID> hands(Flow flow) {
+    private static List<UUID> intermediaries(Flow flow) {
         return flow.via().subList(1, flow.path().size());
     }
 

@@ -87,8 +87,8 @@ public record Basic() implements VotingSystem, SecretSystem {
     @Override
     public Optional<EarlyEnd> endsEarly(
             Tally tally, int options, Rules rules, Eligibility eligible) {
-        Measures now = Measures.ofBasic((OptionTally) tally, eligible);
-        return EarlyDecision.ofBasic(rules, now, decide(tally, options, rules, eligible).verdict());
+        Measures current = Measures.ofBasic((OptionTally) tally, eligible);
+        return EarlyDecision.ofBasic(rules, current, decide(tally, options, rules, eligible).verdict());
     }
 
     @Override

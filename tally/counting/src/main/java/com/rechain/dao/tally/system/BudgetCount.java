@@ -49,7 +49,7 @@ final class BudgetCount {
                     waiting.stream()
                             .filter(option -> support.get(option - 1).equals(most))
                             .toList();
-            TieBreaker.Pick next = tieBreaker.leaver(level);
+            TieBreaker.Pick next = tieBreaker.firstToLeave(level);
             waiting.remove(Integer.valueOf(next.option()));
             offer(next.option(), most, isContested(level, most) ? next.by().code() : "");
         }

@@ -44,7 +44,7 @@ final class RunoffCount {
 
     /** Adds the ballots of one ranking. All are added before the first round. */
     void add(Choice ranking, BigInteger weight) {
-        hand(new TransferableBallot((Choice.Ranking) ranking, weight));
+        assignBallot(new TransferableBallot((Choice.Ranking) ranking, weight));
     }
 
     End run() {
@@ -106,7 +106,7 @@ final class RunoffCount {
         record(standing, leaving, List.of(), tieBreak);
         List<TransferableBallot> loose = new ArrayList<>();
         leaving.forEach(option -> loose.addAll(piles.remove(option)));
-        loose.forEach(this::hand);
+        loose.forEach(this::assignBallot);
     }
 
     /**
@@ -133,7 +133,7 @@ final class RunoffCount {
         return leaving.stream().sorted().toList();
     }
 
-    private void hand(TransferableBallot ballot) {
+    private void assignBallot(TransferableBallot ballot) {
         TransferableBallot.Place place = ballot.advance(piles.keySet(), rules.marks());
         if (place == TransferableBallot.Place.WITH_OPTION) {
             piles.computeIfPresent(

@@ -63,7 +63,7 @@ final class SeatsCount {
         if (hopeful.size() <= rules.seats()) {
             ((Choice.Ranking) ranking).ranks().forEach(unopposed::addAll);
         }
-        hand(new TransferableBallot((Choice.Ranking) ranking, weight), Rational.ONE);
+        assignBallot(new TransferableBallot((Choice.Ranking) ranking, weight), Rational.ONE);
     }
 
     End run() {
@@ -97,20 +97,20 @@ final class SeatsCount {
         SortedMap<Integer, Rational> standing = standing();
         SortedMap<Integer, Rational> shown = new TreeMap<>(held);
         shown.putAll(standing);
-        List<Integer> now = descending(standing, quota);
-        boolean last = elected.size() + now.size() == rules.seats();
+        List<Integer> electedNow = descending(standing, quota);
+        boolean last = elected.size() + electedNow.size() == rules.seats();
         if (!last && elected.size() + hopeful.size() <= rules.seats()) {
             // There are enough seats for all remaining options, so they need no quota.
-            now = descending(standing, null);
+            electedNow = descending(standing, null);
             last = true;
         }
-        now.forEach(option -> elect(option, quota));
+        electedNow.forEach(option -> elect(option, quota));
         if (last) {
-            note(shown, List.of(), now, null, "");
+            recordRound(shown, List.of(), electedNow, null, "");
         } else if (surpluses.isEmpty()) {
-            last = eliminate(shown, now, quota);
+            last = eliminate(shown, electedNow, quota);
         } else {
-            transfer(shown, now, quota);
+            transfer(shown, electedNow, quota);
         }
         return last;
     }
@@ -157,10 +157,10 @@ final class SeatsCount {
                 surpluses.keySet().stream()
                         .filter(option -> most.equals(scores.get(option)))
                         .toList();
-        TieBreaker.Pick from = tieBreaker.keeper(greatest);
+        TieBreaker.Pick from = tieBreaker.lastToLeave(greatest);
         Rational surplus = most.minus(quota);
         Rational share = surplus.dividedBy(most);
-        note(
+        recordRound(
                 shown,
                 List.of(),
                 now,
@@ -168,7 +168,7 @@ final class SeatsCount {
                 greatest.size() == 1 ? "" : from.by().code());
         held.put(from.option(), quota);
         Objects.requireNonNull(surpluses.remove(from.option()))
-                .forEach((ballot, part) -> hand(ballot, part.times(share)));
+                .forEach((ballot, part) -> assignBallot(ballot, part.times(share)));
     }
 
     /**
@@ -186,13 +186,13 @@ final class SeatsCount {
             return true;
         }
         TieBreaker.Pick leaving = tieBreaker.eliminated(lowest, least);
-        note(
+        recordRound(
                 shown,
                 List.of(leaving.option()),
                 now,
                 null,
                 lowest.size() == 1 ? "" : leaving.by().code());
-        Objects.requireNonNull(hopeful.remove(leaving.option())).forEach(this::hand);
+        Objects.requireNonNull(hopeful.remove(leaving.option())).forEach(this::assignBallot);
         return false;
     }
 
@@ -209,10 +209,10 @@ final class SeatsCount {
         safe.forEach(option -> elect(option, quota));
         tied = tieBreaker.sharing(equals, weight);
         tied.forEach(option -> scores.put(option, weight));
-        note(shown, List.of(), Stream.concat(now.stream(), safe.stream()).toList(), null, "");
+        recordRound(shown, List.of(), Stream.concat(now.stream(), safe.stream()).toList(), null, "");
     }
 
-    private void hand(TransferableBallot ballot, Rational part) {
+    private void assignBallot(TransferableBallot ballot, Rational part) {
         TransferableBallot.Place place = ballot.advance(hopeful.keySet(), rules.marks());
         if (place == TransferableBallot.Place.WITH_OPTION) {
             Objects.requireNonNull(hopeful.get(ballot.option())).add(ballot, part);
@@ -227,7 +227,7 @@ final class SeatsCount {
         return standing;
     }
 
-    private void note(
+    private void recordRound(
             SortedMap<Integer, Rational> shown,
             List<Integer> eliminated,
             List<Integer> now,

@@ -62,15 +62,15 @@ final class TieBreaker {
                 Comparator.comparing(Trace.Standing::weight)
                         .thenComparing(standing -> places.getOrDefault(standing.option(), 0));
         List<Trace.Standing> ascending = round.standing().stream().sorted(order).toList();
-        Map<Integer, Integer> now = new HashMap<>();
+        Map<Integer, Integer> newPlaces = new HashMap<>();
         int place = 0;
         for (int i = 0; i < ascending.size(); i++) {
             if (i > 0 && order.compare(ascending.get(i - 1), ascending.get(i)) < 0) {
                 place = i;
             }
-            now.put(ascending.get(i).option(), place);
+            newPlaces.put(ascending.get(i).option(), place);
         }
-        places.putAll(now);
+        places.putAll(newPlaces);
     }
 
     /**
@@ -78,7 +78,7 @@ final class TieBreaker {
      *
      * @param level the tied options, at least one, in the order of the proposal
      */
-    Pick leaver(List<Integer> level) {
+    Pick firstToLeave(List<Integer> level) {
         return switch (rules.tieBreak()) {
             case LISTED -> new Pick(level.getFirst(), TieBreak.LISTED);
             case REVERSED -> new Pick(level.getLast(), TieBreak.REVERSED);
@@ -96,7 +96,7 @@ final class TieBreaker {
 
     /** The option that is eliminated. Each of {@code level} has {@code weight}. */
     Pick eliminated(List<Integer> level, Rational weight) {
-        Pick pick = leaver(level);
+        Pick pick = firstToLeave(level);
         List<Integer> equals = inseparable(level);
         if (equals.size() > 1) {
             dropped.add(new DroppedByList(pick.option(), weight, equals));
@@ -105,11 +105,11 @@ final class TieBreaker {
     }
 
     /** The option that goes first when going first is an advantage. */
-    Pick keeper(List<Integer> level) {
+    Pick lastToLeave(List<Integer> level) {
         List<Integer> left = new ArrayList<>(level);
         TieBreak by = rules.tieBreak();
         while (left.size() > 1) {
-            Pick pick = leaver(left);
+            Pick pick = firstToLeave(left);
             left.remove(Integer.valueOf(pick.option()));
             by = pick.by();
         }
@@ -123,7 +123,7 @@ final class TieBreaker {
     List<Integer> inseparable(List<Integer> level) {
         return rules.tieBreak() == TieBreak.EARLIER_ROUNDS && edition != Edition.FIRST
                 ? leastBefore(level)
-                : List.of(leaver(level).option());
+                : List.of(firstToLeave(level).option());
     }
 
     /**

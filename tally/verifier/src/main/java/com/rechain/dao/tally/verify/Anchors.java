@@ -63,7 +63,7 @@ final class Anchors {
      * Whether anything besides the log itself ties the archive to the platform. A witness does not,
      * because it cosigns the logs of others too.
      */
-    boolean hold(VoteEntries entries) {
+    boolean isAnchored(VoteEntries entries) {
         List<Fingerprint> ofReceipts =
                 options.receipts().stream().flatMap(receipt -> receipt.logKey().stream()).toList();
         boolean isOfReceipt = head.signer().filter(ofReceipts::contains).isPresent();

@@ -131,7 +131,7 @@ final class Verification {
         return new Checked(
                 records.isLogged(),
                 vote.hasResult(),
-                anchors.hold(entries) || platform != null,
+                anchors.isAnchored(entries) || platform != null,
                 platform != null,
                 vote.rules().token() != null && options.chain().nodes().isEmpty(),
                 Optional.ofNullable(secret)
@@ -206,7 +206,7 @@ final class Verification {
         return new Checked(
                 true,
                 true,
-                anchors.hold(last) || platform != null,
+                anchors.isAnchored(last) || platform != null,
                 platform != null,
                 false,
                 Optional.empty(),

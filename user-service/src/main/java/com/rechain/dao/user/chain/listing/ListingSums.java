@@ -49,7 +49,7 @@ final class ListingSums {
     static Listing.Totals totals(Connection connection, Listing listing, Range holders)
             throws SQLException {
         TokenRule rule = listing.rule();
-        return listed(TOTALS, listing)
+        return whereListed(TOTALS, listing)
                 .where("holder_id >= ? AND holder_id <= ?", holders.first(), holders.last())
                 .first(
                         connection,
@@ -71,7 +71,7 @@ final class ListingSums {
         if (listing.rule().delegation() == TokenRule.Delegation.NONE) {
             return List.of();
         }
-        return listed(DELEGATES, listing)
+        return whereListed(DELEGATES, listing)
                 .where("delegate_id >= ? AND delegate_id <= ?", delegates.first(), delegates.last())
                 .where("delegate_id NOT IN ")
                 .add(excluded(listing.rule()))
@@ -86,16 +86,16 @@ final class ListingSums {
                                         listing.rule().weightOf(Columns.number(row, 4))));
     }
 
-    private static Sql listed(String select, Listing listing) {
+    private static Sql whereListed(String select, Listing listing) {
         TokenRule rule = listing.rule();
         BigInteger unit = BigInteger.TEN.pow(rule.decimals() - rule.weightDecimals()).min(CEILING);
-        BigInteger least = rule.minimum().max(BigInteger.ONE).multiply(unit).min(CEILING);
+        BigInteger minBalance = rule.minimum().max(BigInteger.ONE).multiply(unit).min(CEILING);
         return Sql.of(select)
                 .with(unit)
                 .where(
                         "reading_id = ? AND balance >= ? AND holder_id NOT IN ",
                         listing.readingId(),
-                        least)
+                        minBalance)
                 .add(excluded(rule));
     }
 

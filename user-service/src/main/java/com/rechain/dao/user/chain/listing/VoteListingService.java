@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Queues the reading of a vote's balances, and serves it from the primary once complete. */
 @ApplicationScoped
 class VoteListingService {
-    private static final Duration KEPT_UNASKED = Duration.ofHours(2);
+    private static final Duration KEPT_AFTER_LAST_REQUEST = Duration.ofHours(2);
     private static final Duration KEPT_AFTER_VOTE = Duration.ofDays(30);
 
     private final Chains chains;
@@ -61,9 +61,9 @@ class VoteListingService {
         if (reading != null && reading.isMismatched()) {
             return new EntriesOutcome.Mismatched();
         }
-        Instant soon = Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_UNASKED);
+        Instant minExpiry = Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_AFTER_LAST_REQUEST);
         if (reading == null || !reading.isComplete()) {
-            return new EntriesOutcome.Waiting(order(rule, startsAt, reading, soon));
+            return new EntriesOutcome.Waiting(requestReading(rule, startsAt, reading, minExpiry));
         }
         // Check this after loading the reading: once the token is marked, readings omit delegates.
         if (TokenDelegation.isUnreadable(rule, token(rule))) {
@@ -73,8 +73,8 @@ class VoteListingService {
         if (listings.isTooLong(listing)) {
             return new EntriesOutcome.TooMany();
         }
-        Instant kept = Collections.max(List.of(soon, endsAt.plus(KEPT_AFTER_VOTE)));
-        if (!primary.call(c -> ReadingRows.keep(c, reading.id(), kept))) {
+        Instant keepUntil = Collections.max(List.of(minExpiry, endsAt.plus(KEPT_AFTER_VOTE)));
+        if (!primary.call(c -> ReadingRows.keep(c, reading.id(), keepUntil))) {
             return new EntriesOutcome.Waiting(WaitingFor.HOLDERS);
         }
         List<Holding> page = primary.call(c -> HoldingRows.page(c, reading.id(), after, limit));
@@ -93,7 +93,7 @@ class VoteListingService {
                 .map(found -> found.isEmpty() ? BigInteger.ZERO : found.getFirst().balance());
     }
 
-    private WaitingFor order(
+    private WaitingFor requestReading(
             TokenRule rule, Instant startsAt, @Nullable Reading pending, Instant expiresAt) {
         if (chains.find(rule.chainId()).isEmpty()) {
             return WaitingFor.NODES;

@@ -31,7 +31,7 @@ public class ReadingScheduler {
 
     private final Lane votes = new Lane(Reading.Kind.VOTE, 3);
     private final Lane daily = new Lane(Reading.Kind.DAILY, 2);
-    private final Set<ReadingLease> held = ConcurrentHashMap.newKeySet();
+    private final Set<ReadingLease> heldLeases = ConcurrentHashMap.newKeySet();
     private final Chains chains;
     private final ReadingWorker worker;
     private final Primary primary;
@@ -53,7 +53,7 @@ public class ReadingScheduler {
             this(kind, new Semaphore(workers), new AtomicReference<>(Instant.MIN));
         }
 
-        void lookBy(Instant at) {
+        void pollNoLaterThan(Instant at) {
             nextLook.updateAndGet(planned -> at.isBefore(planned) ? at : planned);
         }
     }
@@ -61,7 +61,7 @@ public class ReadingScheduler {
     /** Polls for due readings immediately. Call it after committing a new reading. */
     public void wake(Reading.Kind kind) {
         Lane lane = kind == Reading.Kind.VOTE ? votes : daily;
-        lane.lookBy(Instant.MIN);
+        lane.pollNoLaterThan(Instant.MIN);
         startIfDue(lane);
     }
 
@@ -76,7 +76,7 @@ public class ReadingScheduler {
         Instant now = clock.instant();
         if (now.isAfter(renewAt)) {
             renewAt = now.plus(ReadingLease.DURATION.dividedBy(3));
-            held.forEach(lease -> primary.call(c -> lease.renew(c, now)));
+            heldLeases.forEach(lease -> primary.call(c -> lease.renew(c, now)));
         }
     }
 
@@ -92,7 +92,7 @@ public class ReadingScheduler {
         try {
             work.drain(() -> takeTurn(lane));
         } catch (RuntimeException e) {
-            lane.lookBy(clock.instant().plus(RETRY));
+            lane.pollNoLaterThan(clock.instant().plus(RETRY));
             if (!work.isStopping()) {
                 RetryLog.failedTo("read the holders of a token", LOG, e);
             }
@@ -107,7 +107,7 @@ public class ReadingScheduler {
             return false;
         }
         Instant now = clock.instant();
-        lane.lookBy(next.dueAt());
+        lane.pollNoLaterThan(next.dueAt());
         if (next.dueAt().isAfter(now)) {
             return false;
         }
@@ -116,11 +116,11 @@ public class ReadingScheduler {
     }
 
     private void run(ReadingLease lease) {
-        held.add(lease);
+        heldLeases.add(lease);
         try {
             worker.run(lease);
         } finally {
-            held.remove(lease);
+            heldLeases.remove(lease);
         }
     }
 }

@@ -92,7 +92,7 @@ final class ReadingSteps {
         if (at == null || isStuck(at) || (failures > 0 && isReplaced(at.block()))) {
             return begin();
         }
-        return at.scannedBlock() < at.block().number() ? scan(at) : read(at);
+        return at.scannedBlock() < at.block().number() ? scan(at) : readBalances(at);
     }
 
     /**
@@ -130,7 +130,7 @@ final class ReadingSteps {
             return new StepOutcome.Unfit(TokenProblem.NO_SUPPLY);
         }
         if (deployment == null) {
-            findDeployment(block);
+            findAndStoreDeployment(block);
         }
         return save(
                 Progress.begin(block, Math.max(token.scannedBlock(), firstBlock() - 1), 0), _ -> 0);
@@ -140,7 +140,7 @@ final class ReadingSteps {
      * Finds and stores the contract's deployment block. Keeps the earliest result, because a node
      * may report no code for blocks whose state it lacks.
      */
-    private void findDeployment(Block deployed) {
+    private void findAndStoreDeployment(Block deployed) {
         long number = contract.deploymentBlock(deployed);
         if (deployment == null || number < deployment.block()) {
             Block first = Blocks.byNumber(nodes, number);
@@ -159,7 +159,7 @@ final class ReadingSteps {
                 c -> TokenRows.markScanned(c, token.id(), step.lastBlock()));
     }
 
-    private StepOutcome read(Progress at) {
+    private StepOutcome readBalances(Progress at) {
         if (supply == null) {
             supply = contract.totalSupply(at.block());
         }
@@ -195,7 +195,7 @@ final class ReadingSteps {
         }
         UUID last = WalletId.of(token.chainId(), page.getLast());
         return save(
-                at.read(last, holdings.size(), sum),
+                at.afterPage(last, holdings.size(), sum),
                 c -> {
                     HoldingRows.clear(c, reading.id(), at.readUntil(), last);
                     return HoldingRows.add(c, reading.id(), token.chainId(), holdings);
@@ -206,8 +206,8 @@ final class ReadingSteps {
     private boolean hasLostDelegates() {
         return token.facts().delegates()
                 && contract.facts(Blocks.latest(nodes))
-                        instanceof Parsed.Accepted<TokenFacts>(TokenFacts now)
-                && !now.delegates();
+                        instanceof Parsed.Accepted<TokenFacts>(TokenFacts currentFacts)
+                && !currentFacts.delegates();
     }
 
     private List<Holding> holdings(Block block, List<Address> addresses) {
@@ -231,19 +231,19 @@ final class ReadingSteps {
         supply = null;
         long block = at.block().number();
         boolean lacksHolders = sum.compareTo(total) < 0;
-        long proven =
+        long lastVerifiedBlock =
                 lacksHolders
                         ? primary.call(c -> ReadingRows.newestUpTo(c, token.id(), block))
                                 .map(earlier -> earlier.result().block().number())
                                 .orElse(-1L)
                         : block;
-        if (proven < 0) {
-            findDeployment(at.block());
+        if (lastVerifiedBlock < 0) {
+            findAndStoreDeployment(at.block());
         }
         StepOutcome saved =
                 save(
                         Progress.begin(
-                                at.block(), Math.max(proven, firstBlock() - 1), at.rescans() + 1),
+                                at.block(), Math.max(lastVerifiedBlock, firstBlock() - 1), at.rescans() + 1),
                         _ -> 0);
         String detail =
                 "At block %d the balances add up to %s%s, but the supply is %s. The token changes balances without Transfer logs, or the nodes leave logs out, as many nodes of Polygon do for deposits from its bridge."

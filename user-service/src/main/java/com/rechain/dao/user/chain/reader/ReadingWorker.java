@@ -130,7 +130,7 @@ class ReadingWorker {
                                 WaitingFor.FINALITY);
                 case StepOutcome.Complete(Progress result) -> complete(turn, result);
                 case StepOutcome.Mismatch(int rescans, TokenProblem problem) ->
-                        mismatch(turn, rescans, problem);
+                        handleMismatch(turn, rescans, problem);
                 case StepOutcome.Unfit(TokenProblem problem) ->
                         refuse(turn, problem, steps.failures() + 1);
                 case StepOutcome.DelegatesLost(String cause) -> {
@@ -193,7 +193,7 @@ class ReadingWorker {
         count(turn, ReadingMetrics.Outcome.COMPLETE);
     }
 
-    private void mismatch(Turn turn, int rescans, TokenProblem problem) {
+    private void handleMismatch(Turn turn, int rescans, TokenProblem problem) {
         count(turn, ReadingMetrics.Outcome.MISMATCH);
         if (rescans <= Progress.MAX_RESCANS) {
             pause(turn, Duration.ZERO, WaitingFor.HOLDERS);
@@ -210,7 +210,7 @@ class ReadingWorker {
         primary.call(c -> TokenRows.markRefused(c, token, problem));
         Instant due = clock.instant().plus(HOUR);
         primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
-                .ifPresent(next -> primary.call(c -> ReadingQueue.hasten(c, next.id(), due)));
+                .ifPresent(next -> primary.call(c -> ReadingQueue.expedite(c, next.id(), due)));
     }
 
     /**

@@ -21,7 +21,7 @@ public record Progress(
         return new Progress(block, scannedBlock, rescans, Ids.BEFORE_ALL, 0, BigInteger.ZERO);
     }
 
-    public Progress read(UUID until, int moreHolders, BigInteger newSum) {
+    public Progress afterPage(UUID until, int moreHolders, BigInteger newSum) {
         return new Progress(block, scannedBlock, rescans, until, holders + moreHolders, newSum);
     }
 }

@@ -58,7 +58,7 @@ public final class ReadingQueue {
     }
 
     /** Makes a waiting reading due at {@code at}, unless it is due earlier. */
-    public static int hasten(Connection connection, UUID id, Instant at) throws SQLException {
+    public static int expedite(Connection connection, UUID id, Instant at) throws SQLException {
         return Sql.of(
                         "UPDATE token_reading SET due_at = ? WHERE id = ? AND due_at > ? AND lease_owner IS NULL")
                 .with(at, id, at)

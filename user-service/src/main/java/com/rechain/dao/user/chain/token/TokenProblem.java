@@ -39,17 +39,17 @@ public record TokenProblem(
 
     /** Returns a problem if the supply is too large to store balances or weights. */
     public static Optional<TokenProblem> tooLarge(BigInteger supply, int decimals) {
-        int most = Math.min(MAX_SUPPLY_DIGITS, WeightScale.MAX_DIGITS + decimals);
-        return supply.toString().length() > most
+        int maxDigits = Math.min(MAX_SUPPLY_DIGITS, WeightScale.MAX_DIGITS + decimals);
+        return supply.toString().length() > maxDigits
                 ? Optional.of(
                         new TokenProblem(
                                 "supply-too-large",
-                                "The supply of the token has more than %d digits.".formatted(most)))
+                                "The supply of the token has more than %d digits.".formatted(maxDigits)))
                 : Optional.empty();
     }
 
     /** Builds the exception for a request that names the refused token in {@code field}. */
-    public ProblemException refusing(String field) {
+    public ProblemException toException(String field) {
         return new ProblemException(
                 UserProblem.TOKEN_REFUSED
                         .with(detail)

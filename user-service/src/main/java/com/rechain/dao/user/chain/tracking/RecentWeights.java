@@ -44,10 +44,10 @@ public class RecentWeights {
                 .filter(_ -> known.time().isBefore(rule.readAt(clock.instant())))
                 .map(chain -> chain.budget(NodeBudget.Purpose.LOOKUP))
                 .filter(budget -> lookup.tryAcquire(budget, WalletId.of(rule.chainId(), holder)))
-                .flatMap(budget -> readInTime(budget.nodes(), known, rule, holder));
+                .flatMap(budget -> readWithTimeout(budget.nodes(), known, rule, holder));
     }
 
-    private static Optional<BigInteger> readInTime(
+    private static Optional<BigInteger> readWithTimeout(
             Nodes nodes, Block known, TokenRule rule, Address holder) {
         return CompletableFuture.supplyAsync(
                         () -> read(nodes, known, rule, holder), Thread::startVirtualThread)

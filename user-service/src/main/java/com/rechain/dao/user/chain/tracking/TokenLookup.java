@@ -105,15 +105,15 @@ class TokenLookup {
     private static TokenFacts requireFit(Parsed<TokenFacts> found, String field) {
         if (found instanceof Parsed.Refused<TokenFacts>(List<Fault> faults)) {
             throw new TokenProblem(faults.getFirst().rule(), faults.getFirst().message())
-                    .refusing(field);
+                    .toException(field);
         }
         TokenFacts facts = found.orElseThrow();
         if (facts.totalSupply().signum() == 0) {
-            throw TokenProblem.NO_SUPPLY.refusing(field);
+            throw TokenProblem.NO_SUPPLY.toException(field);
         }
         TokenProblem.tooLarge(facts.totalSupply(), facts.decimals())
                 .ifPresent(problem -> {
-                    throw problem.refusing(field);
+                    throw problem.toException(field);
                 });
         return facts;
     }

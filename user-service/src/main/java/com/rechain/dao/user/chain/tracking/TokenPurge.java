@@ -51,11 +51,11 @@ class TokenPurge {
     }
 
     void purgeAt(Instant now) {
-        Instant limit = now.minus(UNUSED_KEPT);
-        for (UUID id : primary.call(c -> TokenRows.askedBefore(c, limit))) {
+        Instant cutoff = now.minus(UNUSED_KEPT);
+        for (UUID id : primary.call(c -> TokenRows.askedBefore(c, cutoff))) {
             boolean isUsed =
                     primary.call(c -> TokenRows.find(c, id)).filter(use::hasSpace).isPresent();
-            if (!isUsed && primary.call(c -> TokenRows.hide(c, id, limit))) {
+            if (!isUsed && primary.call(c -> TokenRows.hide(c, id, cutoff))) {
                 primary.call(c -> ReadingRows.supersede(c, id, Ids.BEFORE_ALL, now));
                 delete(c -> AddressRows.deleteSome(c, id), c -> TokenRows.delete(c, id));
             }

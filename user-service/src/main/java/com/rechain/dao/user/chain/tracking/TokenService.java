@@ -60,7 +60,7 @@ public class TokenService {
         }
         Token token = primary.call(c -> TokenRows.find(c, chain.id(), contract)).orElseThrow();
         if (token.state() == Token.State.SCANNING) {
-            hasten(token, Duration.ZERO);
+            expediteReading(token, Duration.ZERO);
         }
         return token;
     }
@@ -69,7 +69,7 @@ public class TokenService {
     TokenView refresh(Chain chain, Address contract, UUID accountId) {
         Token token = track(chain, contract, accountId, "contract");
         if (token.state() != Token.State.SCANNING) {
-            hasten(token, Duration.ofSeconds(chain.leadSeconds()));
+            expediteReading(token, Duration.ofSeconds(chain.leadSeconds()));
         }
         return primary.call(c -> view(c, chain, token));
     }
@@ -77,7 +77,7 @@ public class TokenService {
     /** Schedules the token's next reading for one lead time of the rule after the last. */
     public void readAgain(TokenRule rule) {
         primary.call(c -> TokenRows.find(c, rule))
-                .ifPresent(token -> hasten(token, Duration.ofSeconds(rule.leadSeconds())));
+                .ifPresent(token -> expediteReading(token, Duration.ofSeconds(rule.leadSeconds())));
     }
 
     Optional<TokenView> find(Chain chain, Address contract) {
@@ -98,7 +98,7 @@ public class TokenService {
         });
     }
 
-    private void hasten(Token token, Duration afterLast) {
+    private void expediteReading(Token token, Duration afterLast) {
         primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
                 // Do not reschedule a reading that waits for finality or nodes.
                 .filter(next -> next.waitingFor() == WaitingFor.HOLDERS)
@@ -106,7 +106,7 @@ public class TokenService {
                     Instant due =
                             Collections.max(
                                     List.of(clock.instant(), next.createdAt().plus(afterLast)));
-                    primary.call(c -> ReadingQueue.hasten(c, next.id(), due));
+                    primary.call(c -> ReadingQueue.expedite(c, next.id(), due));
                     scheduler.wake(Reading.Kind.DAILY);
                 });
     }

@@ -59,7 +59,7 @@ record TokenView(
                 reading != null && reading.isComplete()
                         ? BlockView.of(reading.result().block())
                         : null,
-                reading == null || reading.isComplete() ? token.refusal() : delay(reading));
+                reading == null || reading.isComplete() ? token.refusal() : delayCause(reading));
     }
 
     private static Scan scan(Token.@Nullable Deployment deployment, @Nullable Progress progress) {
@@ -73,7 +73,7 @@ record TokenView(
                 last);
     }
 
-    private static @Nullable TokenProblem delay(Reading reading) {
+    private static @Nullable TokenProblem delayCause(Reading reading) {
         if (reading.failure() != null) {
             return TokenProblem.nodesFailing(reading.failure());
         }

@@ -136,7 +136,7 @@ public class Account {
         restore(now);
     }
 
-    void notifyAt(@Nullable String address, Instant now) {
+    void setNotificationAddress(@Nullable String address, Instant now) {
         notificationAddress = address;
         updatedAt = now;
     }
@@ -153,7 +153,7 @@ public class Account {
     }
 
     /** Copies a user's {@code own} profile into this {@link #addressless} account. */
-    void become(AccountView own, @Nullable String key, Instant now) {
+    void adoptProfile(AccountView own, @Nullable String key, Instant now) {
         handle = own.handle();
         displayName = own.displayName();
         email = own.email();

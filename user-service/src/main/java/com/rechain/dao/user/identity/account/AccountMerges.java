@@ -40,14 +40,14 @@ public class AccountMerges {
         Account own = accounts.findById(from);
         AccountView names = own.view();
         String key = own.addressKey();
-        steps.forEach(step -> step.pass(from, memberId));
+        steps.forEach(step -> step.transfer(from, memberId));
         // Drop the email address first, or closing would erase it from other invitations.
         own.loseAddress(clock.instant());
         if (!(service.close(from) instanceof CloseOutcome.Closed)) {
             throw new IllegalStateException("the account that is merged cannot be closed: " + from);
         }
         Account member = accounts.findById(memberId);
-        member.become(names, key, clock.instant());
+        member.adoptProfile(names, key, clock.instant());
         accounts.flush();
         service.announceUpdate(member.view());
     }

@@ -56,7 +56,7 @@ public class AccountService {
     @Transactional(TxType.MANDATORY)
     public AccountView register(NewAccount registered) {
         Instant now = clock.instant();
-        return announceNew(Account.register(Ids.next(), registered, now), now);
+        return persistAndAnnounce(Account.register(Ids.next(), registered, now), now);
     }
 
     /**
@@ -66,12 +66,12 @@ public class AccountService {
     @Transactional(TxType.MANDATORY)
     public AccountView registerClaimant(NewAccount registered) {
         Instant now = clock.instant();
-        return announceNew(Account.registerClaimant(Ids.next(), registered, now), now);
+        return persistAndAnnounce(Account.registerClaimant(Ids.next(), registered, now), now);
     }
 
     /**
      * Creates an account without an email address, in the current transaction. {@link
-     * AddressOwnership#give} can add one later.
+     * AddressOwnership#assign} can add one later.
      */
     @Transactional(TxType.MANDATORY)
     public AccountView registerWithoutAddress(
@@ -80,10 +80,10 @@ public class AccountService {
         UUID id = Ids.next();
         EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
         NewAccount registered = new NewAccount(handle, none, displayName, locale);
-        return announceNew(Account.registerClaimant(id, registered, now), now);
+        return persistAndAnnounce(Account.registerClaimant(id, registered, now), now);
     }
 
-    AccountView announceNew(Account account, Instant now) {
+    AccountView persistAndAnnounce(Account account, Instant now) {
         accounts.persistAndFlush(account);
         AccountView view = account.view();
         append(
@@ -166,7 +166,7 @@ public class AccountService {
      * method wait until the current one ends.
      */
     @Transactional(TxType.MANDATORY)
-    public boolean lockAloneIfActive(UUID id) {
+    public boolean lockExclusivelyIfActive(UUID id) {
         accounts.lock(id);
         return accounts.lockIfActive(id);
     }

@@ -70,7 +70,7 @@ public class AddressOwnership {
      * {@link #isTaken} first, in the same transaction.
      */
     @Transactional(TxType.MANDATORY)
-    public void give(UUID accountId, EmailAddress address) {
+    public void assign(UUID accountId, EmailAddress address) {
         Instant now = clock.instant();
         others(accountId, keys(address)).forEach(other -> other.loseAddress(now));
         accounts.flush(); // the address must be free before it is given

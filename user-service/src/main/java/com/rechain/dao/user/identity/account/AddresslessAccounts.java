@@ -49,7 +49,7 @@ public class AddresslessAccounts {
                         spaceId,
                         sharedAddress,
                         now);
-        service.announceNew(account, now);
+        service.persistAndAnnounce(account, now);
         // Detach it, or each flush of an import would dirty-check all earlier accounts.
         accounts.getEntityManager().detach(account);
         return id;

@@ -42,7 +42,7 @@ public class WalletAccounts {
      * Throws if the caller has a wallet account, which must have no other sign-in method.
      * @throws ProblemException {@code wallet-only}
      */
-    public static void refuse(Caller caller) {
+    public static void refuseWalletCaller(Caller caller) {
         if (WalletView.isWalletId(caller.userId())) {
             throw new ProblemException(
                     UserProblem.WALLET_ONLY.with(
@@ -71,7 +71,7 @@ public class WalletAccounts {
         Account account = known == null ? Account.register(id, names, now) : known;
         account.openFor(new WalletView(chainId, address.hex()), names, now);
         if (known == null) {
-            service.announceNew(account, now);
+            service.persistAndAnnounce(account, now);
         } else {
             accounts.flush();
             service.announceUpdate(account.view());
@@ -82,8 +82,8 @@ public class WalletAccounts {
 
     /** Sets the confirmed notification email; null removes it. Lock the account first. */
     @Transactional(TxType.MANDATORY)
-    public void notifyAt(UUID id, @Nullable String address) {
-        accounts.findById(id).notifyAt(address, clock.instant());
+    public void setNotificationAddress(UUID id, @Nullable String address) {
+        accounts.findById(id).setNotificationAddress(address, clock.instant());
     }
 
     /** Uses the start of the wallet address, plus a random suffix if that handle is taken. */

@@ -55,7 +55,7 @@ public class AddressConfirmation {
      */
     @Transactional(TxType.MANDATORY)
     public void requestForClaimant(AccountView account, EmailAddress address) {
-        if (throttle.delay(address).isEmpty()) {
+        if (throttle.countMail(address).isEmpty()) {
             request(account);
         }
     }
@@ -71,7 +71,7 @@ public class AddressConfirmation {
         if (account.isEmpty() || address.isEmpty()) {
             return new NothingToConfirm();
         }
-        Optional<Duration> delay = throttle.delay(address.get(), client);
+        Optional<Duration> delay = throttle.countMail(address.get(), client);
         if (delay.isPresent()) {
             return new Throttled(delay.get());
         }

@@ -66,7 +66,7 @@ public class ConfirmAddressAction implements LinkAction {
                         link,
                         // The account may have another address by now.
                         account -> account.email().equals(link.address()),
-                        (account, address) -> addresses.give(account.id(), address));
+                        (account, address) -> addresses.assign(account.id(), address));
         if (outcome instanceof Done) {
             log.addressConfirmed(Objects.requireNonNull(id));
             proved.takeOverMemberships(id);

@@ -84,7 +84,7 @@ public class NotificationAddressResource {
             @NotNull @Valid NotificationAddressRequest request, @Context HttpServerRequest http) {
         UUID id = requireRecentWallet();
         EmailAddress wanted = EmailAddress.parse(request.email()).orElseThrow();
-        Optional<Duration> delay = throttle.delay(wanted, Client.of(http));
+        Optional<Duration> delay = throttle.countMail(wanted, Client.of(http));
         if (delay.isPresent()) {
             return MailThrottle.refused(delay.get());
         }

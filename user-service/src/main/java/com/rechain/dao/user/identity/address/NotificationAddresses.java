@@ -84,7 +84,7 @@ class NotificationAddresses {
 
     private void change(AccountView account, @Nullable String address) {
         if (!Objects.equals(account.notificationEmail(), address)) {
-            wallets.notifyAt(account.id(), address);
+            wallets.setNotificationAddress(account.id(), address);
             account.noticeAddress()
                     .ifPresent(old ->
                             mails.request(
@@ -97,6 +97,6 @@ class NotificationAddresses {
     }
 
     private Optional<AccountView> lock(UUID id) {
-        return accounts.lockAloneIfActive(id) ? accounts.find(id) : Optional.empty();
+        return accounts.lockExclusivelyIfActive(id) ? accounts.find(id) : Optional.empty();
     }
 }

@@ -76,7 +76,7 @@ public class CredentialService implements AccountClosingStep, AccountMergeStep, 
     }
 
     @Override
-    public void pass(UUID from, UUID to) {
+    public void transfer(UUID from, UUID to) {
         password(from).ifPresent(hash -> create(to, hash));
     }
 }

@@ -60,7 +60,7 @@ class LinkRows {
     }
 
     /** Marks an open link as used; returns false if it is not open any more. */
-    boolean use(UUID id, Instant now) {
+    boolean markUsed(UUID id, Instant now) {
         return primary.call(c -> Sql.of(USE).with(now, id, now).update(c)) == 1;
     }
 
@@ -99,14 +99,14 @@ class LinkRows {
                         .update(c));
     }
 
-    void pass(UUID from, UUID to) {
+    void transfer(UUID from, UUID to) {
         primary.call(
                 Sql.of("UPDATE mail_link SET account_id = ? WHERE account_id = ?").with(to, from)
                         ::update);
     }
 
     /** Revokes all links of the account and erases their email addresses. */
-    void forget(UUID accountId, Instant now) {
+    void revokeAndEraseAddresses(UUID accountId, Instant now) {
         primary.call(c ->
                 Sql.of(
                                 "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?)"

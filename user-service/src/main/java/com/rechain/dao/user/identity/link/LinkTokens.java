@@ -28,7 +28,7 @@ public class LinkTokens {
     private static final byte[] NOTHING = {};
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{43}");
 
-    private final HmacSha256 proofs;
+    private final HmacSha256 hmac;
 
     LinkTokens(LinkConfig config, InternalConfig internal) {
         String secret =
@@ -36,8 +36,8 @@ public class LinkTokens {
                         .filter(text -> !text.isBlank())
                         .or(() -> internal.secret().filter(text -> !text.isBlank()))
                         // No secret means no mail is sent; a random key keeps tokens unguessable.
-                        .orElseGet(LinkTokens::unknownSecret);
-        proofs = HmacSha256.withKey(PURPOSE + secret);
+                        .orElseGet(LinkTokens::randomSecret);
+        hmac = HmacSha256.withKey(PURPOSE + secret);
     }
 
     String of(UUID linkId) {
@@ -61,7 +61,7 @@ public class LinkTokens {
 
     /** An eight-digit code that can be typed on another device instead of opening the link. */
     String code(UUID linkId) {
-        long number = ByteBuffer.wrap(proof(linkId, bytes("code"))).getLong();
+        long number = ByteBuffer.wrap(signature(linkId, bytes("code"))).getLong();
         return String.format(Locale.ROOT, "%08d", Math.floorMod(number, CODES));
     }
 
@@ -71,7 +71,7 @@ public class LinkTokens {
 
     private String token(UUID linkId, byte[] subject) {
         byte[] token = Arrays.copyOf(Ids.toBytes(linkId), 2 * HALF);
-        System.arraycopy(proof(linkId, subject), 0, token, HALF, HALF);
+        System.arraycopy(signature(linkId, subject), 0, token, HALF, HALF);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
@@ -85,8 +85,8 @@ public class LinkTokens {
                 : Optional.empty();
     }
 
-    private byte[] proof(UUID linkId, byte[] subject) {
-        return proofs.of(
+    private byte[] signature(UUID linkId, byte[] subject) {
+        return hmac.of(
                 ByteBuffer.allocate(HALF + subject.length)
                         .put(Ids.toBytes(linkId))
                         .put(subject)
@@ -97,7 +97,7 @@ public class LinkTokens {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static String unknownSecret() {
+    private static String randomSecret() {
         byte[] random = new byte[2 * HALF];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);

@@ -58,7 +58,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
             Map<String, String> values) {
         MailLink link = link(kind, accountId, address, subjectId, validFor);
         rows.insert(link, null);
-        request(link, mails.locale(link.accountId()), values);
+        requestMail(link, mails.locale(link.accountId()), values);
         return link;
     }
 
@@ -86,13 +86,13 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
             Map<String, String> values) {
         MailLink link = link(kind, null, address, subjectId, validFor);
         rows.insert(link, null);
-        request(link, locale, values);
+        requestMail(link, locale, values);
     }
 
     /** Requests another mail with the same link, in the current transaction. */
     @Transactional(TxType.MANDATORY)
     public void mailAgain(UUID linkId, @Nullable String locale, Map<String, String> values) {
-        rows.find(linkId).ifPresent(stored -> request(stored.link(), locale, values));
+        rows.find(linkId).ifPresent(stored -> requestMail(stored.link(), locale, values));
     }
 
     /**
@@ -105,7 +105,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
             LinkKind kind, String address, Duration validFor, Map<String, String> values) {
         MailLink link = link(kind, null, address, null, validFor);
         rows.insert(link, link.createdAt());
-        request(link, mails.locale(link.accountId()), values);
+        requestMail(link, mails.locale(link.accountId()), values);
     }
 
     /** The link with this token, if it can still be used. Changes nothing. */
@@ -152,7 +152,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
      */
     @Transactional(TxType.MANDATORY)
     public boolean use(MailLink link) {
-        return rows.use(link.id(), clock.instant());
+        return rows.markUsed(link.id(), clock.instant());
     }
 
     /** Revokes the account's open links of these kinds. */
@@ -189,19 +189,19 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
 
     @Override
     public void close(UUID accountId) {
-        rows.forget(accountId, clock.instant());
+        rows.revokeAndEraseAddresses(accountId, clock.instant());
     }
 
     @Override
-    public void pass(UUID from, UUID to) {
-        rows.pass(from, to);
+    public void transfer(UUID from, UUID to) {
+        rows.transfer(from, to);
     }
 
     private Optional<StoredLink> find(String token) {
         return tokens.read(token).flatMap(rows::find);
     }
 
-    private void request(MailLink link, @Nullable String locale, Map<String, String> values) {
+    private void requestMail(MailLink link, @Nullable String locale, Map<String, String> values) {
         mails.request(
                 new MailRequested(
                         Ids.next(),

@@ -111,10 +111,10 @@ public class LoginResource {
     }
 
     private LoginOutcome login(LoginRequest request, Client client) {
-        Optional<EmailAddress> who =
+        Optional<EmailAddress> email =
                 Optional.ofNullable(request.email()).flatMap(EmailAddress::parse);
-        if (who.isPresent()) {
-            return logins.login(who.get(), request.password(), client);
+        if (email.isPresent()) {
+            return logins.login(email.get(), request.password(), client);
         }
         Handle handle = Optional.ofNullable(request.handle()).flatMap(Handle::parse).orElseThrow();
         return logins.login(handle, request.password(), client);

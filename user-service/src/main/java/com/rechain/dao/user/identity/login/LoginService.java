@@ -79,8 +79,8 @@ public class LoginService {
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
      *     does not count
      */
-    public LoginOutcome login(EmailAddress who, String password, Client client) {
-        return login(new Name(who, () -> accounts.findByEmail(who)), password, client);
+    public LoginOutcome login(EmailAddress email, String password, Client client) {
+        return login(new Name(email, () -> accounts.findByEmail(email)), password, client);
     }
 
     /**
@@ -90,66 +90,66 @@ public class LoginService {
      */
     public LoginOutcome login(Handle handle, String password, Client client) {
         // Attempts are counted by email address, so use a synthetic one that no account has.
-        EmailAddress who = EmailAddress.parse(handle.text() + "@handle.invalid").orElseThrow();
-        return login(new Name(who, () -> accounts.findWithoutAddress(handle)), password, client);
+        EmailAddress email = EmailAddress.parse(handle.text() + "@handle.invalid").orElseThrow();
+        return login(new Name(email, () -> accounts.findWithoutAddress(handle)), password, client);
     }
 
     private LoginOutcome login(Name name, String password, Client client) {
-        EmailAddress who = name.who();
-        requireRoom();
-        Attempt attempt = throttle.attempt(who, client);
+        EmailAddress email = name.who();
+        requireHashCapacity();
+        Attempt attempt = throttle.attempt(email, client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
-            log.signInThrottled(who, client.address());
-            return counted("throttled", new Throttled(delay.get()));
+            log.signInThrottled(email, client.address());
+            return countOutcome("throttled", new Throttled(delay.get()));
         }
         try {
             return checkPassword(name, password, client, attempt);
         } catch (HashPoolFullException e) {
             throttle.takeBack(attempt);
-            counted("overloaded");
+            countOutcome("overloaded");
             throw e;
         }
     }
 
     /** Rejects overload before throttling: in a flood, counting would cost more than hashing. */
-    private void requireRoom() {
+    private void requireHashCapacity() {
         try {
-            hasher.requireRoom();
+            hasher.requireCapacity();
         } catch (HashPoolFullException e) {
-            counted("overloaded");
+            countOutcome("overloaded");
             throw e;
         }
     }
 
     private LoginOutcome checkPassword(Name name, String password, Client client, Attempt attempt) {
-        EmailAddress who = name.who();
+        EmailAddress email = name.who();
         Optional<AccountView> account = name.account().get();
         UUID id = account.map(AccountView::id).orElse(NO_ACCOUNT);
         PasswordHash stored = credentials.password(id).orElse(null);
         if (!hasher.matches(password, stored) || account.isEmpty() || stored == null) {
-            log.signInFailed(who, "wrong-credentials", client.address());
-            return counted("wrong-credentials", new WrongCredentials());
+            log.signInFailed(email, "wrong-credentials", client.address());
+            return countOutcome("wrong-credentials", new WrongCredentials());
         }
-        throttle.succeeded(attempt);
+        throttle.recordSuccess(attempt);
         if (account.get().status() != AccountStatus.ACTIVE) {
-            log.signInFailed(who, "suspended", client.address());
-            return counted("suspended", new Suspended(suspensions.reason(id).orElse(null)));
+            log.signInFailed(email, "suspended", client.address());
+            return countOutcome("suspended", new Suspended(suspensions.reason(id).orElse(null)));
         }
         rehashWhenOutdated(id, password, stored);
-        Optional<Problem> next = secondStep.after(account.get());
-        if (next.isPresent()) {
+        Optional<Problem> challenge = secondStep.challengeFor(account.get());
+        if (challenge.isPresent()) {
             log.secondFactorAsked(id, client.address());
-            return counted("second-factor", new SecondFactorNeeded(next.get()));
+            return countOutcome("second-factor", new SecondFactorNeeded(challenge.get()));
         }
-        return signIn(who, account.get(), client);
+        return signIn(email, account.get(), client);
     }
 
-    private LoginOutcome signIn(EmailAddress who, AccountView account, Client client) {
+    private LoginOutcome signIn(EmailAddress email, AccountView account, Client client) {
         Optional<OpenedSession> session = signIns.complete(account.id(), client);
         if (session.isEmpty()) {
-            log.signInFailed(who, "account-closed", client.address());
-            return counted("wrong-credentials", new WrongCredentials());
+            log.signInFailed(email, "account-closed", client.address());
+            return countOutcome("wrong-credentials", new WrongCredentials());
         }
         return new SignedIn(session.get(), account);
     }
@@ -166,12 +166,12 @@ public class LoginService {
         }
     }
 
-    private LoginOutcome counted(String name, LoginOutcome outcome) {
-        counted(name);
+    private LoginOutcome countOutcome(String name, LoginOutcome outcome) {
+        countOutcome(name);
         return outcome;
     }
 
-    private void counted(String name) {
+    private void countOutcome(String name) {
         metrics.counter("dao.logins", "outcome", name).increment();
     }
 }

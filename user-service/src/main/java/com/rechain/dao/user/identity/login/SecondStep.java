@@ -10,5 +10,5 @@ public interface SecondStep {
      * The response that asks for a second factor after a correct password; empty if the password is
      * enough for this account.
      */
-    Optional<Problem> after(AccountView account);
+    Optional<Problem> challengeFor(AccountView account);
 }

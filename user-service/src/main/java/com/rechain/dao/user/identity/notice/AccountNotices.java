@@ -27,13 +27,13 @@ public class AccountNotices {
      * @param values template values in addition to the user's names
      */
     @Transactional(TxType.MANDATORY)
-    public void tell(UUID accountId, MailNotice notice, Map<String, String> values) {
+    public void send(UUID accountId, MailNotice notice, Map<String, String> values) {
         accounts.findActive(accountId)
                 .filter(account -> account.emailVerifiedAt() != null)
-                .ifPresent(account -> tell(account, notice, values));
+                .ifPresent(account -> send(account, notice, values));
     }
 
-    private void tell(AccountView account, MailNotice notice, Map<String, String> values) {
+    private void send(AccountView account, MailNotice notice, Map<String, String> values) {
         Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));
         words.putAll(values);
         mails.request(notice, account.email(), account.id(), words);

@@ -129,7 +129,7 @@ public class OidcResource {
                     responses.of(
                             session,
                             account,
-                            devices.signedIn(account, client, headers, PATH + "/finish"),
+                            devices.recordSignIn(account, client, headers, PATH + "/finish"),
                             cookie.none());
             case Refused(Problem problem) -> ProblemResponses.of(problem);
         };

@@ -42,7 +42,7 @@ public class PasskeyChecks implements SignInMethod {
      * the same for all users. Empty if the public URL does not support passkeys.
      */
     public Optional<RequestOptions> askForAny(byte[] challenge) {
-        return party.map(here -> options(here, challenge, List.of(), "required"));
+        return party.map(relyingParty -> options(relyingParty, challenge, List.of(), "required"));
     }
 
     /** Options for the account's passkeys as a second factor; empty if none is usable. */
@@ -50,7 +50,7 @@ public class PasskeyChecks implements SignInMethod {
         List<CredentialDescriptor> known =
                 rows.list(accountId).stream().map(Passkey::descriptor).toList();
         return party.filter(_ -> !known.isEmpty())
-                .map(here -> options(here, challenge, known, "preferred"));
+                .map(relyingParty -> options(relyingParty, challenge, known, "preferred"));
     }
 
     private static RequestOptions options(
@@ -79,10 +79,10 @@ public class PasskeyChecks implements SignInMethod {
      */
     public Optional<VerifiedPasskey> verify(
             SignedChallenge signed, byte[] challenge, boolean alone) {
-        return party.flatMap(here ->
+        return party.flatMap(relyingParty ->
                 rows.find(Base64.getUrlDecoder().decode(signed.id()))
                         .flatMap(passkey ->
-                                verifier.verify(here, passkey, signed, challenge, alone)));
+                                verifier.verify(relyingParty, passkey, signed, challenge, alone)));
     }
 
     /**
@@ -91,7 +91,7 @@ public class PasskeyChecks implements SignInMethod {
      */
     @Transactional(TxType.MANDATORY)
     public boolean use(VerifiedPasskey passkey) {
-        return rows.use(passkey, clock.instant());
+        return rows.markUsed(passkey, clock.instant());
     }
 
     @Override

@@ -46,7 +46,7 @@ public class PasskeyOptionsResource {
     @Problems({"recent-sign-in-required", "passkeys-unavailable", "wallet-only"})
     public Response options() {
         Caller me = caller.require();
-        return recentSignIn.isGivenBy(me)
+        return recentSignIn.mayChangeSignInMethods(me)
                 ? passkeys.options(me).map(NoStoreResponses::ok).orElseGet(RelyingParty::missing)
                 : RecentSignIn.missing();
     }

@@ -140,7 +140,7 @@ public class PasskeyResource {
     @Problems("last-sign-in-method: you could not sign in any more")
     public Response remove(@PathParam("id") UUID id) {
         Caller me = caller.require();
-        if (!recentSignIn.isGivenBy(me)) {
+        if (!recentSignIn.mayChangeSignInMethods(me)) {
             return RecentSignIn.missing();
         }
         return switch (passkeys.remove(me.userId(), id)) {

@@ -82,7 +82,7 @@ class PasskeyRows {
      * Records the use of a passkey; returns false if it was deleted, or used with the same or a
      * later counter meanwhile.
      */
-    boolean use(VerifiedPasskey used, Instant now) {
+    boolean markUsed(VerifiedPasskey used, Instant now) {
         return primary.call(c ->
                 Sql.of(USE)
                         .with(used.signCount(), used.backedUp(), now, used.passkeyId())

@@ -48,7 +48,7 @@ class Passkeys {
     private final SignInMethods methods;
     private final AccountService accounts;
     private final Optional<RelyingParty> party;
-    private final String platform;
+    private final String platformName;
     private final Clock clock;
 
     Passkeys(
@@ -69,7 +69,7 @@ class Passkeys {
         this.accounts = accounts;
         this.clock = clock;
         party = RelyingParty.at(address);
-        platform = brand.name().orElse(BrandName.DEFAULT).text();
+        platformName = brand.name().orElse(BrandName.DEFAULT).text();
     }
 
     List<PasskeyView> list(UUID accountId) {
@@ -78,15 +78,15 @@ class Passkeys {
 
     /** The options for creating a passkey; empty if the public URL does not support passkeys. */
     Optional<CreationOptions> options(Caller caller) {
-        return party.map(here -> options(here, caller));
+        return party.map(relyingParty -> options(relyingParty, caller));
     }
 
-    private CreationOptions options(RelyingParty here, Caller caller) {
+    private CreationOptions options(RelyingParty relyingParty, Caller caller) {
         UUID accountId = caller.userId();
         String displayName =
                 accounts.findActive(accountId).map(AccountView::displayName).orElse("");
         return new CreationOptions(
-                new CreationOptions.Party(here.id(), platform),
+                new CreationOptions.Party(relyingParty.id(), platformName),
                 new CreationOptions.User(
                         CredentialDescriptor.base64(Ids.toBytes(accountId)),
                         caller.handle(),
@@ -123,7 +123,7 @@ class Passkeys {
         if (!challenges.isValid(purpose(accountId), challenge.get())) {
             return addedBefore(passkey);
         }
-        NewRecoveryCodes codes = factors.codesFor(accountId);
+        NewRecoveryCodes codes = factors.prepareRecoveryCodes(accountId);
         try {
             return QuarkusTransaction.requiringNew()
                     .call(() -> add(passkey, challenge.get(), codes));
@@ -147,7 +147,7 @@ class Passkeys {
             return new TooMany();
         }
         rows.insert(passkey);
-        List<String> shown = factors.added(accountId, MailNotice.PASSKEY_ADDED, codes);
+        List<String> shown = factors.completeAddition(accountId, MailNotice.PASSKEY_ADDED, codes);
         return new Added(new NewPasskeyView(PasskeyView.of(passkey), shown));
     }
 
@@ -191,11 +191,11 @@ class Passkeys {
         if (!factors.lock(accountId) || rows.find(accountId, id).isEmpty()) {
             return new Unknown();
         }
-        if (!methods.remainWithout(accountId, List.of(id))) {
+        if (!methods.canSignInWithout(accountId, List.of(id))) {
             return new LastMethod();
         }
         rows.delete(accountId, id);
-        factors.removed(accountId);
+        factors.completeRemoval(accountId);
         return new Removed();
     }
 

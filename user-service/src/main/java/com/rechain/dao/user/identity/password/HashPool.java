@@ -58,7 +58,7 @@ public class HashPool {
      *
      * @throws HashPoolFullException if the queue is full
      */
-    public void requireRoom() {
+    public void requireCapacity() {
         boolean busy = threads.getActiveCount() >= threads.getMaximumPoolSize();
         if (busy && threads.getQueue().remainingCapacity() == 0) {
             throw new HashPoolFullException();

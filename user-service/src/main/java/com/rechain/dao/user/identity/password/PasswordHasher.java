@@ -64,8 +64,8 @@ public class PasswordHasher {
      *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
-    public void requireRoom() {
-        pool.requireRoom();
+    public void requireCapacity() {
+        pool.requireCapacity();
     }
 
     /** Whether {@code stored} was made with other parameters than the current ones. */

@@ -30,7 +30,7 @@ class PeopleReads {
     private static final String PEOPLE =
             "SELECT id, handle, display_name, avatar, status, created_at, wallet_chain_id, wallet_address FROM account";
 
-    private static final int BYTES = 300;
+    private static final int ENTRY_BYTES = 300;
     private static final long MAX_BYTES = 16L << 20;
 
     private final TieredCache<UUID, PublicAccountView> cache;
@@ -45,7 +45,7 @@ class PeopleReads {
                 caches.create(
                         CacheSpec.<UUID, PublicAccountView>named("people")
                                 .keyedBy("an account's id", UUID::fromString)
-                                .holding("its handle, name and picture", BYTES)
+                                .holding("its handle, name and picture", ENTRY_BYTES)
                                 .living(Duration.ofSeconds(30))
                                 .keptUnderLease()
                                 .upTo(MAX_BYTES)

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public class ArchiveResource {
     private static final Logger LOG = Logger.getLogger(ArchiveResource.class);
     private static final String ZIP = "application/zip";
-    private static final Duration LATER = Duration.ofMinutes(1);
+    private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
     private final ArchiveWriter archives;
     private final AccountService accounts;
@@ -93,9 +93,9 @@ public class ArchiveResource {
                             .with(
                                     "A part of your data cannot be read at the moment. Try again in"
                                             + " a few minutes.")
-                            .retryAfter(LATER));
+                            .retryAfter(RETRY_AFTER));
         }
-        Optional<Duration> delay = throttle.download(account.id());
+        Optional<Duration> delay = throttle.countDownload(account.id());
         if (delay.isPresent()) {
             return ProblemResponses.of(
                     PlatformProblem.TOO_MANY_REQUESTS

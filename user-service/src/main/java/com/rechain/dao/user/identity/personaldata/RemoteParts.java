@@ -31,16 +31,16 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class RemoteParts {
     private static final Logger LOG = Logger.getLogger(RemoteParts.class);
-    private static final Duration SLOWEST_CHECK = Duration.ofSeconds(1);
-    private static final Duration SLOWEST_START = Duration.ofSeconds(10);
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration FIRST_BYTE_TIMEOUT = Duration.ofSeconds(10);
     // Shorter than the gateway's idle timeout.
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(20);
     private static final int BUFFER = 16_384;
 
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
-                    .connectTimeout(SLOWEST_CHECK)
+                    .connectTimeout(CHECK_TIMEOUT)
                     .build();
     private final Map<RemotePart, URI> services;
     private final InternalSecretHeaders headers;
@@ -76,7 +76,7 @@ class RemoteParts {
     @Retry(maxRetries = 1, delay = 50, retryOn = IOException.class)
     void check(RemotePart part, UUID personId) throws IOException {
         HttpResponse<Void> response =
-                send(request(part, personId).HEAD(), BodyHandlers.discarding(), SLOWEST_CHECK);
+                send(request(part, personId).HEAD(), BodyHandlers.discarding(), CHECK_TIMEOUT);
         requireOk(response);
     }
 
@@ -102,29 +102,29 @@ class RemoteParts {
                     send(
                             request(part, personId).GET(),
                             BodyHandlers.ofInputStream(),
-                            SLOWEST_START);
+                            FIRST_BYTE_TIMEOUT);
             if (response.statusCode() != 200) {
                 response.body().close();
             }
             requireOk(response);
             return response.body();
         } catch (IOException e) {
-            throw broken(part, personId, e);
+            throw logFailure(part, personId, e);
         }
     }
 
     private int read(RemotePart part, UUID personId, InputStream body, byte[] buffer)
             throws IOException {
-        long alarm = vertx.setTimer(LONGEST_PAUSE.toMillis(), _ -> abandon(body));
+        long timerId = vertx.setTimer(IDLE_TIMEOUT.toMillis(), _ -> abandon(body));
         try {
             int read = body.read(buffer);
-            if (!vertx.cancelTimer(alarm)) {
-                throw new IOException("It sent nothing for " + LONGEST_PAUSE);
+            if (!vertx.cancelTimer(timerId)) {
+                throw new IOException("It sent nothing for " + IDLE_TIMEOUT);
             }
             return read;
         } catch (IOException e) {
-            vertx.cancelTimer(alarm);
-            throw broken(part, personId, e);
+            vertx.cancelTimer(timerId);
+            throw logFailure(part, personId, e);
         }
     }
 
@@ -137,7 +137,7 @@ class RemoteParts {
         }
     }
 
-    private static IOException broken(RemotePart part, UUID personId, IOException cause) {
+    private static IOException logFailure(RemotePart part, UUID personId, IOException cause) {
         LOG.errorf(
                 "Failed to read the data of user %s from %s; their archive breaks off: %s",
                 personId, part.service(), cause.toString());

@@ -62,7 +62,7 @@ class ProgramTokenRows {
                         .first(c, row -> new Owned(Columns.id(row, "account_id"), view(row))));
     }
 
-    void use(UUID id, Instant now) {
+    void markUsed(UUID id, Instant now) {
         primary.call(c ->
                 Sql.of("UPDATE program_token SET last_used_at = ? WHERE id = ?")
                         .with(now, id)
@@ -81,7 +81,7 @@ class ProgramTokenRows {
     }
 
     /** Erases the names that the user gave to the tokens. */
-    void forgetNames(UUID accountId) {
+    void eraseNames(UUID accountId) {
         primary.call(c ->
                 Sql.of("UPDATE program_token SET name = '' WHERE account_id = ?")
                         .with(accountId)

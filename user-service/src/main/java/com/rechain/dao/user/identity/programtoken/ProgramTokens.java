@@ -86,7 +86,7 @@ public class ProgramTokens implements AccountClosingStep {
                         now.plus(Duration.ofDays(request.expiresInDays())),
                         null);
         rows.insert(accountId, token, secret);
-        notices.tell(accountId, MailNotice.PROGRAM_TOKEN_CREATED, Map.of());
+        notices.send(accountId, MailNotice.PROGRAM_TOKEN_CREATED, Map.of());
         log.programTokenCreated(accountId, token.id(), token.scope().name());
         return new Created(new NewProgramTokenView(secret.text(), token));
     }
@@ -115,7 +115,7 @@ public class ProgramTokens implements AccountClosingStep {
     @Override
     public void close(UUID accountId) {
         revokeAll(accountId);
-        rows.forgetNames(accountId);
+        rows.eraseNames(accountId);
     }
 
     @Override

@@ -29,7 +29,7 @@ class TokenExchange {
     }
 
     /** Issues an access token; empty if {@code secret} is unknown, expired or revoked. */
-    Optional<ProgramAccessView> accessFor(ProgramSecret secret) {
+    Optional<ProgramAccessView> issueAccessToken(ProgramSecret secret) {
         Instant now = clock.instant();
         return rows.find(secret, now)
                 .flatMap(owned ->
@@ -42,7 +42,7 @@ class TokenExchange {
         String accessToken =
                 accessTokens.issueForProgram(
                         account.id(), account.handle(), token.id(), token.scope().claim());
-        rows.use(token.id(), now);
+        rows.markUsed(token.id(), now);
         return new ProgramAccessView(
                 accessToken, "Bearer", accessTokens.lifetime().toSeconds(), token.scope());
     }

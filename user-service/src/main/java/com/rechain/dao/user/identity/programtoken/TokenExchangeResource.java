@@ -57,7 +57,7 @@ public class TokenExchangeResource {
     @Problems("invalid-program-token")
     public Response exchange(@NotNull @Valid ProgramTokenRequest request) {
         return ProgramSecret.parse(request.token())
-                .flatMap(exchange::accessFor)
+                .flatMap(exchange::issueAccessToken)
                 .map(NoStoreResponses::ok)
                 .orElseGet(() ->
                         ProblemResponses.of(

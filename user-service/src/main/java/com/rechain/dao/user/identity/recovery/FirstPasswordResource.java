@@ -77,7 +77,7 @@ public class FirstPasswordResource {
     @Problems("too-many-requests: hashing is overloaded")
     public Response choose(@NotNull @Valid FirstPasswordRequest request) {
         Caller me = caller.require();
-        if (!recent.isGivenBy(me)) {
+        if (!recent.mayChangeSignInMethods(me)) {
             return RecentSignIn.missing();
         }
         return passwords

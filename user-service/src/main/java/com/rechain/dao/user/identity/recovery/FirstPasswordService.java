@@ -77,7 +77,7 @@ class FirstPasswordService {
     }
 
     private boolean save(AccountView account, PasswordHash hash) {
-        if (!accounts.lockAloneIfActive(account.id()) || exists(account.id())) {
+        if (!accounts.lockExclusivelyIfActive(account.id()) || exists(account.id())) {
             return false;
         }
         credentials.create(account.id(), hash);

@@ -46,17 +46,17 @@ public class PasswordResets {
      * gets no link, because it may belong to another person.
      * @return how long the client has to wait; empty if the request was accepted
      */
-    public Optional<Duration> request(EmailAddress who, Client client) {
-        Optional<Duration> delay = throttle.delay(who, client);
+    public Optional<Duration> request(EmailAddress email, Client client) {
+        Optional<Duration> delay = throttle.countMail(email, client);
         if (delay.isEmpty()) {
             Optional<AccountView> account =
-                    accounts.findByEmail(who)
+                    accounts.findByEmail(email)
                             .filter(found -> found.status() == AccountStatus.ACTIVE)
                             .filter(found -> found.emailVerifiedAt() != null);
             QuarkusTransaction.requiringNew()
                     .run(() -> {
-                        invitations.resendTo(who);
-                        account.ifPresentOrElse(this::request, () -> pretend(who));
+                        invitations.resendTo(email);
+                        account.ifPresentOrElse(this::request, () -> createDecoyLink(email));
                     });
         }
         return delay;
@@ -74,7 +74,7 @@ public class PasswordResets {
                 AccountPlaceholders.of(account));
     }
 
-    private void pretend(EmailAddress who) {
+    private void createDecoyLink(EmailAddress who) {
         links.createRevoked(LinkKind.RESET_PASSWORD, who.text(), VALID_FOR, NO_NAMES);
     }
 }

@@ -103,7 +103,7 @@ public class UndoAddressChangeAction implements LinkAction {
         // Revoke the undo links of later changes, which the owner did not make either. Earlier undo
         // links stay open, so an attacker who undoes their own change cannot block the owner.
         links.revokeNewer(id, link);
-        addresses.give(id, address);
+        addresses.assign(id, address);
         credentials.removePassword(id);
         identities.removeAdded(id);
         sessions.endAll(id, null, EndReason.REVOKED_BY_HOLDER);

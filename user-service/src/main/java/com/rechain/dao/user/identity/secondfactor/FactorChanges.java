@@ -65,7 +65,7 @@ public class FactorChanges implements AccountClosingStep {
      *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
-    public NewRecoveryCodes codesFor(UUID accountId) {
+    public NewRecoveryCodes prepareRecoveryCodes(UUID accountId) {
         return rows.of(accountId).recoveryCodesLeft() == 0
                 ? recoveryCodes.make()
                 : NewRecoveryCodes.NONE;
@@ -78,8 +78,8 @@ public class FactorChanges implements AccountClosingStep {
      * @return the recovery codes to show; empty if the account still has some
      */
     @Transactional(TxType.MANDATORY)
-    public List<String> added(UUID accountId, MailNotice notice, NewRecoveryCodes codes) {
-        note(accountId, notice);
+    public List<String> completeAddition(UUID accountId, MailNotice notice, NewRecoveryCodes codes) {
+        logAndNotify(accountId, notice);
         if (codes.codes().isEmpty() || rows.of(accountId).recoveryCodesLeft() > 0) {
             return List.of();
         }
@@ -92,8 +92,8 @@ public class FactorChanges implements AccountClosingStep {
      * account. Deletes the recovery codes if no factor remains.
      */
     @Transactional(TxType.MANDATORY)
-    public void removed(UUID accountId) {
-        note(accountId, MailNotice.SECOND_FACTOR_REMOVED);
+    public void completeRemoval(UUID accountId) {
+        logAndNotify(accountId, MailNotice.SECOND_FACTOR_REMOVED);
         deleteCodesWithoutFactor(accountId);
     }
 
@@ -107,11 +107,11 @@ public class FactorChanges implements AccountClosingStep {
         NewRecoveryCodes codes = recoveryCodes.make();
         return QuarkusTransaction.requiringNew()
                 .call(() -> {
-                    if (!rows.lock(accountId) || !rows.of(accountId).areAsked()) {
+                    if (!rows.lock(accountId) || !rows.of(accountId).areRequired()) {
                         return Optional.empty();
                     }
                     recoveryCodes.replace(accountId, codes);
-                    note(accountId, MailNotice.RECOVERY_CODES_REPLACED);
+                    logAndNotify(accountId, MailNotice.RECOVERY_CODES_REPLACED);
                     return Optional.of(codes.shown());
                 });
     }
@@ -126,11 +126,11 @@ public class FactorChanges implements AccountClosingStep {
             return new Unknown();
         }
         List<UUID> passkeys = rows.passkeys(accountId);
-        if (!passkeys.isEmpty() && !methods.remainWithout(accountId, passkeys)) {
+        if (!passkeys.isEmpty() && !methods.canSignInWithout(accountId, passkeys)) {
             return new LastMethod();
         }
-        if (rows.of(accountId).areAsked()) {
-            note(accountId, MailNotice.SECOND_FACTOR_REMOVED);
+        if (rows.of(accountId).areRequired()) {
+            logAndNotify(accountId, MailNotice.SECOND_FACTOR_REMOVED);
         }
         rows.deleteAll(accountId);
         return new Removed();
@@ -152,13 +152,13 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     private void deleteCodesWithoutFactor(UUID accountId) {
-        if (!rows.of(accountId).areAsked()) {
+        if (!rows.of(accountId).areRequired()) {
             recoveryCodes.deleteAll(accountId);
         }
     }
 
-    private void note(UUID accountId, MailNotice notice) {
+    private void logAndNotify(UUID accountId, MailNotice notice) {
         log.secondFactorsChanged(accountId, notice.name());
-        mails.tell(accountId, notice, Map.of());
+        mails.send(accountId, notice, Map.of());
     }
 }

@@ -60,7 +60,7 @@ public class FactorResource {
     @Problems("too-many-requests: hashing is overloaded")
     public Response replaceCodes() {
         Caller me = caller.require();
-        if (!recentSignIn.isGivenBy(me)) {
+        if (!recentSignIn.mayChangeSignInMethods(me)) {
             return RecentSignIn.missing();
         }
         return factors.replaceCodes(me.userId())

@@ -9,7 +9,7 @@ public record Factors(
         @Schema(description = "Whether an authenticator app is set up") boolean authenticatorApp,
         @Schema(examples = "10") int recoveryCodesLeft) {
     /** Whether a sign-in needs a second factor after the password. */
-    public boolean areAsked() {
+    public boolean areRequired() {
         return passkeys > 0 || authenticatorApp;
     }
 }

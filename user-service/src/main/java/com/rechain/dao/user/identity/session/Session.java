@@ -71,7 +71,7 @@ class Session {
         session.generation = 1;
         session.createdAt = now;
         session.expiresAt = now.plus(lifetime);
-        session.use(client, now, config);
+        session.recordUse(client, now, config);
         return session;
     }
 
@@ -94,10 +94,10 @@ class Session {
     /** Increments the generation for the next refresh token, and records the use. */
     void rotate(Client client, Instant now, SessionConfig config) {
         generation++;
-        use(client, now, config);
+        recordUse(client, now, config);
     }
 
-    private void use(Client client, Instant now, SessionConfig config) {
+    private void recordUse(Client client, Instant now, SessionConfig config) {
         userAgent = client.userAgent();
         address = client.address();
         lastUsedAt = now;
@@ -119,7 +119,7 @@ class Session {
     }
 
     /** Whether the user signed in or re-entered the password after {@code instant}. */
-    boolean isProvedSince(Instant instant) {
+    boolean isAuthenticatedSince(Instant instant) {
         return createdAt.isAfter(instant)
                 || (passwordConfirmedAt != null && passwordConfirmedAt.isAfter(instant));
     }

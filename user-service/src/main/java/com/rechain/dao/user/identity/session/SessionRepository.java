@@ -50,7 +50,7 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
     }
 
     /** Stores {@code next}, and gives it the refresh tokens of {@code old}. */
-    void succeed(Session old, Session next) {
+    void replaceWith(Session old, Session next) {
         persistAndFlush(next);
         entities.createQuery("update RefreshToken t set t.sessionId = ?1 where t.sessionId = ?2")
                 .setParameter(1, next.id())
@@ -82,7 +82,7 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
     }
 
     /** Erases the IP addresses and user agents of all sessions of an account. */
-    void forgetClients(UUID accountId) {
+    void eraseClients(UUID accountId) {
         update("userAgent = '', address = '' where accountId = ?1", accountId);
     }
 

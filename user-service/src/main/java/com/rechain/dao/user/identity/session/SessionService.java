@@ -79,8 +79,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     /** Starts a session for a wallet whose signature was just verified. */
     @Transactional
     public OpenedSession startForWallet(UUID accountId, Client client, boolean isContract) {
-        boolean isCut = isContract && CONTRACT_LIFETIME.compareTo(config.absolute()) < 0;
-        return open(accountId, client, isCut ? CONTRACT_LIFETIME : config.absolute());
+        boolean isShortened = isContract && CONTRACT_LIFETIME.compareTo(config.absolute()) < 0;
+        return open(accountId, client, isShortened ? CONTRACT_LIFETIME : config.absolute());
     }
 
     private OpenedSession open(UUID accountId, Client client, Duration lifetime) {
@@ -105,7 +105,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
                 stateOf(token, session, now), client, now, config.grace())) {
             case Rotate() -> rotate(session, client, now);
             case RotateAgain() -> rotate(session, client, now);
-            case Stolen() -> stolen(session, now);
+            case Stolen() -> revokeAsStolen(session, now);
             case SessionEnded() -> new Refused();
         };
     }
@@ -136,10 +136,10 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
      * instant}.
      */
     @Transactional
-    public boolean isProvedSince(UUID accountId, UUID sessionId, Instant instant) {
+    public boolean isAuthenticatedSince(UUID accountId, UUID sessionId, Instant instant) {
         return sessions.findByIdOptional(sessionId)
                 .filter(found -> found.accountId().equals(accountId))
-                .filter(found -> found.isProvedSince(instant))
+                .filter(found -> found.isAuthenticatedSince(instant))
                 .isPresent();
     }
 
@@ -183,7 +183,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     @Override
     public void close(UUID accountId) {
         endAll(accountId, null, EndReason.ACCOUNT_CLOSED);
-        sessions.forgetClients(accountId);
+        sessions.eraseClients(accountId);
     }
 
     /**
@@ -191,10 +191,10 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
      * account, so they end with the old sessions.
      */
     @Override
-    public void pass(UUID from, UUID to) {
+    public void transfer(UUID from, UUID to) {
         for (Session old : sessions.openOf(from, clock.instant())) {
             sessions.lock(old.id())
-                    .ifPresent(locked -> sessions.succeed(locked, locked.copyFor(Ids.next(), to)));
+                    .ifPresent(locked -> sessions.replaceWith(locked, locked.copyFor(Ids.next(), to)));
         }
     }
 
@@ -225,7 +225,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         return new Refreshed(issue(session, now), account);
     }
 
-    private RefreshOutcome stolen(Session session, Instant now) {
+    private RefreshOutcome revokeAsStolen(Session session, Instant now) {
         log.refreshTokenReused(session.accountId(), session.id());
         revoke(session, EndReason.TOKEN_REUSED, now);
         return new Refused();
@@ -241,7 +241,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     private void revoke(Session session, EndReason reason, Instant now) {
         session.revoke(reason, now);
         // This process refuses its access tokens at once. Other processes poll for them.
-        AfterCommit.run(() -> ended.add(List.of(session.id()), recentlyEnded.keep()));
+        AfterCommit.run(() -> ended.add(List.of(session.id()), recentlyEnded.retention()));
         log.sessionEnded(session.accountId(), session.id(), reason.name());
     }
 }

@@ -73,7 +73,7 @@ public class JwksResource {
         String json = json(keys.ring());
         String tag = KeyPairs.tag(json);
         Response.ResponseBuilder response =
-                IfNoneMatch.names(ifNoneMatch, tag) ? Response.notModified() : Response.ok(json);
+                IfNoneMatch.matches(ifNoneMatch, tag) ? Response.notModified() : Response.ok(json);
         return response.header(HttpHeaders.ETAG, tag)
                 .header(
                         HttpHeaders.CACHE_CONTROL,

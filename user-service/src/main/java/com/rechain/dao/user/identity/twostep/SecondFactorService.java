@@ -78,10 +78,10 @@ class SecondFactorService {
             return new Expired();
         }
         // Attempts are counted by email address, so use a synthetic one that no account has.
-        EmailAddress who =
+        EmailAddress throttleKey =
                 EmailAddress.parse(ticket.get().accountId() + "@second-factor.invalid")
                         .orElseThrow();
-        Attempt attempt = throttle.attemptCode(who, client);
+        Attempt attempt = throttle.attemptCode(throttleKey, client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
             return new Throttled(delay.get());
@@ -89,7 +89,7 @@ class SecondFactorService {
         try {
             SecondFactorOutcome outcome = check(ticket.get(), request, client);
             if (outcome instanceof SignedIn) {
-                throttle.succeeded(attempt);
+                throttle.recordSuccess(attempt);
             }
             return outcome;
         } catch (HashPoolFullException e) {
@@ -118,7 +118,7 @@ class SecondFactorService {
     private boolean use(SignInTicket ticket, BooleanSupplier proof) {
         boolean used = tickets.use(ticket) && proof.getAsBoolean();
         if (used) {
-            apps.forgetFailures(ticket.accountId());
+            apps.resetFailures(ticket.accountId());
         }
         return used;
     }
@@ -147,7 +147,7 @@ class SecondFactorService {
         boolean used = recoveryCodes.use(accountId, match);
         if (used) {
             int left = factors.of(accountId).recoveryCodesLeft();
-            mails.tell(
+            mails.send(
                     accountId,
                     MailNotice.RECOVERY_CODE_USED,
                     Map.of("left", Integer.toString(left)));

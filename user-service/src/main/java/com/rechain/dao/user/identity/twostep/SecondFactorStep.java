@@ -27,9 +27,9 @@ class SecondFactorStep implements SecondStep {
     }
 
     @Override
-    public Optional<Problem> after(AccountView account) {
+    public Optional<Problem> challengeFor(AccountView account) {
         Factors own = factors.of(account.id());
-        return own.areAsked() ? Optional.of(ask(account, own)) : Optional.empty();
+        return own.areRequired() ? Optional.of(ask(account, own)) : Optional.empty();
     }
 
     private Problem ask(AccountView account, Factors own) {

@@ -116,7 +116,7 @@ public class WalletSignInResource {
         return switch (signIns.signIn(request, cookie.idOf(headers), client)) {
             case SignedIn(OpenedSession session, AccountView account) ->
                     responses.of(
-                            session, account, devices.signedIn(account, client, headers, PATH));
+                            session, account, devices.recordSignIn(account, client, headers, PATH));
             case Refused(Problem problem) -> ProblemResponses.of(problem);
         };
     }

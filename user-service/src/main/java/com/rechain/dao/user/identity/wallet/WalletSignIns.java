@@ -86,7 +86,7 @@ class WalletSignIns {
         // Try key recovery first, because a key's address may have code too (EIP-7702).
         boolean isContract = !KeyRecovery.isSignedBy(challenge.address(), hash, signature);
         Optional<Problem> refusal =
-                isContract ? askContract(challenge, hash, signature, client) : Optional.empty();
+                isContract ? verifyWithContract(challenge, hash, signature, client) : Optional.empty();
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
@@ -102,9 +102,9 @@ class WalletSignIns {
         }
     }
 
-    private Optional<Problem> askContract(
+    private Optional<Problem> verifyWithContract(
             Challenge challenge, byte[] hash, byte[] signature, Client client) {
-        Optional<Duration> delay = throttle.contractSignIn(client);
+        Optional<Duration> delay = throttle.countContractSignIn(client);
         if (delay.isPresent()) {
             return delay.map(
                     PlatformProblem.TOO_MANY_REQUESTS.with(

@@ -55,7 +55,7 @@ public class Suspensions {
      */
     @Transactional
     SuspensionOutcome suspend(@Nullable UUID operatorId, UUID accountId, String reason) {
-        if (operatorId != null && operators.include(accountId)) {
+        if (operatorId != null && operators.isOperator(accountId)) {
             return new IsOperator();
         }
         AccountView account = accounts.suspend(accountId, reason).orElse(null);
@@ -64,7 +64,7 @@ public class Suspensions {
         }
         rows.insert(accountId, reason, operatorId, account.updatedAt());
         log.add(AuditKind.ACCOUNT_SUSPENDED, operatorId, Subject.user(accountId), reason);
-        tell(account, MailNotice.ACCOUNT_SUSPENDED, Map.of("message", reason));
+        notifyUser(account, MailNotice.ACCOUNT_SUSPENDED, Map.of("message", reason));
         return new Suspended();
     }
 
@@ -79,7 +79,7 @@ public class Suspensions {
         }
         rows.delete(accountId);
         log.add(AuditKind.ACCOUNT_RESTORED, operatorId, Subject.user(accountId), null);
-        tell(account, MailNotice.ACCOUNT_RESTORED, Map.of());
+        notifyUser(account, MailNotice.ACCOUNT_RESTORED, Map.of());
         return new Restored();
     }
 
@@ -90,7 +90,7 @@ public class Suspensions {
     }
 
     /** Mails the user only at a confirmed address: any other may belong to another person. */
-    private void tell(AccountView account, MailNotice notice, Map<String, String> more) {
+    private void notifyUser(AccountView account, MailNotice notice, Map<String, String> more) {
         account.noticeAddress()
                 .ifPresent(address -> {
                     Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));

@@ -33,9 +33,9 @@ class OverviewReads {
     }
 
     OverviewView read() {
-        List<CompletableFuture<ChainState>> asked =
-                chains.all().stream().map(OverviewReads::ask).toList();
-        List<ChainState> states = asked.stream().map(CompletableFuture::join).toList();
+        List<CompletableFuture<ChainState>> pending =
+                chains.all().stream().map(OverviewReads::fetchState).toList();
+        List<ChainState> states = pending.stream().map(CompletableFuture::join).toList();
         return reads.read(c -> Sql.of(TOTALS).first(c, row -> view(row, states))).orElseThrow();
     }
 
@@ -44,7 +44,7 @@ class OverviewReads {
                 row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4), chains);
     }
 
-    private static CompletableFuture<ChainState> ask(Chain chain) {
+    private static CompletableFuture<ChainState> fetchState(Chain chain) {
         return CompletableFuture.supplyAsync(
                         () -> Blocks.latest(chain.nodes()), Thread::startVirtualThread)
                 .orTimeout(NODE_TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -34,7 +34,7 @@ class LimitsService {
             REPLACE INTO space_limits (space_id, members, open_proposals, invitations_per_day, version)
             VALUES (?, ?, ?, ?, ?)\
             """;
-    private static final String OF_PLATFORM = "default";
+    private static final String PLATFORM_DEFAULT = "default";
 
     private final WeightLedger ledger;
     private final SpaceLimits limits;
@@ -89,8 +89,8 @@ class LimitsService {
             String name,
             @Nullable Integer before,
             @Nullable Integer after) {
-        String old = before == null ? OF_PLATFORM : before.toString();
-        String next = after == null ? OF_PLATFORM : after.toString();
+        String old = before == null ? PLATFORM_DEFAULT : before.toString();
+        String next = after == null ? PLATFORM_DEFAULT : after.toString();
         if (!old.equals(next)) {
             changes.put(name, old + " -> " + next);
         }

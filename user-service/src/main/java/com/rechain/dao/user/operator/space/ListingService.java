@@ -64,7 +64,7 @@ class ListingService {
                     .forEach(id -> place(operatorId, id, Placement.BY_SIZE));
         }
         // Counting the members creates the listing row if the space is new.
-        sizes.count(space.id());
+        sizes.recount(space.id());
         place(operatorId, space.id(), request.placement());
         invalidations.afterCommit(List.of(PublicSpaceCache.LIST));
     }

@@ -89,7 +89,7 @@ public class PlatformSpaceResource {
     @Problems("not-found")
     public Response space(@PathParam("spaceId") UUID spaceId) {
         access.require();
-        return present(spaceId);
+        return currentStateResponse(spaceId);
     }
 
     @PUT
@@ -107,7 +107,7 @@ public class PlatformSpaceResource {
     public Response close(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid ReasonRequest request) {
         closing.close(access.require(), spaceId, request.reason());
-        return present(spaceId);
+        return currentStateResponse(spaceId);
     }
 
     @DELETE
@@ -121,7 +121,7 @@ public class PlatformSpaceResource {
     @Problems("precondition-failed: an owner has changed the space just now. Try again")
     public Response reopen(@PathParam("spaceId") UUID spaceId) {
         closing.reopen(access.require(), spaceId);
-        return present(spaceId);
+        return currentStateResponse(spaceId);
     }
 
     @PUT
@@ -138,10 +138,10 @@ public class PlatformSpaceResource {
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid ListingRequest request) {
         UUID operatorId = access.require();
         reads.find(spaceId).ifPresent(space -> listings.set(operatorId, space, request));
-        return present(spaceId);
+        return currentStateResponse(spaceId);
     }
 
-    private Response present(UUID spaceId) {
+    private Response currentStateResponse(UUID spaceId) {
         return reads.find(spaceId)
                 .map(space ->
                         Response.ok(space)

@@ -27,6 +27,6 @@ public class InternalPictureResource {
     @POST
     @Operation(hidden = true)
     public FileUseView used(@NotNull @Valid FileUseRequest request) {
-        return pictures.among(request);
+        return pictures.filterUsed(request);
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** Records which pictures accounts and spaces use, so that media-service does not delete them. */
 @ApplicationScoped
 public class UsedPictures {
-    private static final String FORGET = "DELETE FROM file_reference WHERE subject_id = ?";
-    private static final String KEEP =
+    private static final String DELETE = "DELETE FROM file_reference WHERE subject_id = ?";
+    private static final String INSERT =
             "INSERT INTO file_reference (subject_id, file_hash) VALUES (?, ?)";
 
     private final Primary primary;
@@ -40,16 +40,16 @@ public class UsedPictures {
             }
         }
         primary.call(connection -> {
-            int changed = Sql.of(FORGET).with(subjectId).update(connection);
+            int changed = Sql.of(DELETE).with(subjectId).update(connection);
             for (String hash : hashes) {
-                changed += Sql.of(KEEP).with(subjectId, hash).update(connection);
+                changed += Sql.of(INSERT).with(subjectId, hash).update(connection);
             }
             return changed;
         });
     }
 
     /** Filters the requested pictures to the ones in use. */
-    FileUseView among(FileUseRequest request) {
+    FileUseView filterUsed(FileUseRequest request) {
         return primary.call(connection -> FileUseView.of(connection, request));
     }
 }

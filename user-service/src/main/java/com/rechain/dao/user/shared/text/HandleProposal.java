@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 public final class HandleProposal {
     private static final Transliterator LATIN =
             Transliterator.getInstance("Any-Latin; Latin-ASCII");
-    private static final String OTHERWISE = "member";
+    private static final String FALLBACK = "member";
     // Leaves room for a numeric suffix.
-    private static final int LONGEST = 24;
-    private static final int NUMBERED = 9;
+    private static final int MAX_BASE_LENGTH = 24;
+    private static final int MAX_SUFFIX = 9;
 
     private HandleProposal() {}
 
@@ -25,12 +25,12 @@ public final class HandleProposal {
     public static List<Handle> of(Stream<@Nullable String> names, int number) {
         String name =
                 names.flatMap(Stream::ofNullable)
-                        .map(HandleProposal::written)
+                        .map(HandleProposal::toHandleText)
                         .filter(text -> Handle.parse(text).isPresent())
                         .findFirst()
-                        .orElse(OTHERWISE);
+                        .orElse(FALLBACK);
         Stream<String> numbered =
-                IntStream.rangeClosed(2, NUMBERED).mapToObj(each -> name + "-" + each);
+                IntStream.rangeClosed(2, MAX_SUFFIX).mapToObj(each -> name + "-" + each);
         return Stream.of(Stream.of(name), numbered, Stream.of(name + "-" + number))
                 .flatMap(texts -> texts)
                 .flatMap(text -> Handle.parse(text).stream())
@@ -38,10 +38,10 @@ public final class HandleProposal {
     }
 
     /** Converts the part of {@code text} before an @ to the characters of a handle. */
-    private static String written(String text) {
+    private static String toHandleText(String text) {
         String latin = LATIN.transliterate(text.split("@", 2)[0]);
         String plain = CaseFolding.fold(latin).replaceAll("[^a-z0-9_]+", "-");
-        return plain.substring(0, Math.min(plain.length(), LONGEST))
+        return plain.substring(0, Math.min(plain.length(), MAX_BASE_LENGTH))
                 .replaceAll("^[-_]+|[-_]+$", "");
     }
 }

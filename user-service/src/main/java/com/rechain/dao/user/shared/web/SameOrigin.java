@@ -16,7 +16,7 @@ public final class SameOrigin {
     private SameOrigin() {}
 
     /** Whether {@code request} may use the cookie. */
-    public static boolean holds(HttpServerRequest request) {
+    public static boolean isSatisfiedBy(HttpServerRequest request) {
         String site = request.getHeader("Sec-Fetch-Site");
         if (site != null) {
             return site.equals("same-origin");

@@ -94,7 +94,7 @@ class TokenFounding implements Founding, ForTokenSpaces {
     /** Builds the token rule of the space. Throws if the token or a field is refused. */
     private static TokenRule rule(TokenRequest wanted, Token token, long leadSeconds) {
         if (token.refusal() != null) {
-            throw token.refusal().refusing("token.contract");
+            throw token.refusal().toException("token.contract");
         }
         TokenDelegation usual =
                 token.facts().delegates() ? TokenDelegation.TOKEN : TokenDelegation.NONE;

@@ -118,7 +118,7 @@ class ReadingTurnsIT {
                 ReadingWorker.class);
         try {
             scans.forEach(
-                    scan -> primary.call(c -> ReadingQueue.hasten(c, scan.id(), Instant.EPOCH)));
+                    scan -> primary.call(c -> ReadingQueue.expedite(c, scan.id(), Instant.EPOCH)));
             scheduler.wake(Reading.Kind.DAILY);
             until(gate::getQueueLength, blocked -> blocked == 2);
 

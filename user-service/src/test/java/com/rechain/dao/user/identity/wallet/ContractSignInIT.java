@@ -112,7 +112,7 @@ class ContractSignInIT {
     void wrongSignaturesCountAgainstTheNetworkAndLockNoWalletOut() {
         WalletVisit visit = WalletVisit.begin(owner.address());
         for (int i = 1; i < config.perClient(); i++) {
-            assertThat(throttle.contractSignIn(new Client(visit.network(), ""))).isEmpty();
+            assertThat(throttle.countContractSignIn(new Client(visit.network(), ""))).isEmpty();
         }
 
         visit.finish("0x").then().statusCode(401);

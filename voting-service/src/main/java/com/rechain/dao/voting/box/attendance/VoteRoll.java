@@ -109,7 +109,7 @@ public record VoteRoll(
     }
 
     /** The members who were checked in at any time during a vote. */
-    public static Set<UUID> there(Box box, BoxStatus status, Journal journal) {
+    public static Set<UUID> checkedInDuring(Box box, BoxStatus status, Journal journal) {
         Instant heldAt = Objects.requireNonNull(box.meeting()).heldAt();
         return heldAt == null
                 ? journal.inDuring(status.startsAt(), status.endsAt())
@@ -118,7 +118,7 @@ public record VoteRoll(
 
     /** Counts members who were checked in or voted, and the members they represent. */
     public Attendance attendance(Journal journal, BoxStatus status) {
-        Set<UUID> all = new HashSet<>(there(box, status, journal));
+        Set<UUID> all = new HashSet<>(checkedInDuring(box, status, journal));
         voted.forEach(voterId -> all.add(castBy.getOrDefault(voterId, voterId)));
         return Attendance.of(own, flows, all);
     }

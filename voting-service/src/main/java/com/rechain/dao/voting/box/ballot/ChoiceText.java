@@ -19,7 +19,7 @@ public final class ChoiceText {
             return "secret";
         }
         List<String> names = box.choices();
-        return switch (box.valid(stored)) {
+        return switch (box.parseChoice(stored)) {
             case Choice.Option(int option) -> name(names, option);
             case Choice.Approved(var options) -> join(names, options, "; ");
             case Choice.Points(var points) ->

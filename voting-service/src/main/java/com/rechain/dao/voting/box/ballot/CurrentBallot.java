@@ -31,8 +31,8 @@ public record CurrentBallot(
                 receipt.canonical());
     }
 
-    public CurrentBallot carrying(BigInteger less) {
-        return new CurrentBallot(revision, choice, reasonHash, less, castAt, receipt);
+    public CurrentBallot withWeight(BigInteger newWeight) {
+        return new CurrentBallot(revision, choice, reasonHash, newWeight, castAt, receipt);
     }
 
     /** The proxy holder who has cast it; null if it is the voter's own. */
@@ -41,7 +41,7 @@ public record CurrentBallot(
     }
 
     /** Whether a new ballot has the same choice, reason and sender as this one. */
-    public boolean says(SubmittedBallot cast) {
+    public boolean hasSameContentAs(SubmittedBallot cast) {
         return choice.equals(cast.choice())
                 && Objects.equals(reasonHash, cast.reasonHash())
                 && Objects.equals(holderId(), cast.holderId());

@@ -166,10 +166,10 @@ public record SubmittedBallot(
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
     public SubmittedBallot within(TraceStep step) {
-        return step.trace().map(TraceContext::traceparent).map(this::under).orElse(this);
+        return step.trace().map(TraceContext::traceparent).map(this::withTraceparent).orElse(this);
     }
 
-    private SubmittedBallot under(String parent) {
+    private SubmittedBallot withTraceparent(String parent) {
         return new SubmittedBallot(
                 box,
                 voterId,

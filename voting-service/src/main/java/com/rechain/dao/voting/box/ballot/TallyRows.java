@@ -90,7 +90,7 @@ public final class TallyRows {
         UUID after = Ids.BEFORE_ALL;
         while (!after.equals(Ids.AFTER_ALL)) {
             UUID last = endOfPart(connection, box.proposalId(), after, part).orElse(Ids.AFTER_ALL);
-            add(tally, connection, Sql.of(sql).with(box.proposalId(), after, last), box::valid);
+            add(tally, connection, Sql.of(sql).with(box.proposalId(), after, last), box::parseChoice);
             after = last;
         }
         return tally;
@@ -133,7 +133,7 @@ public final class TallyRows {
 
     private static Choice ofCounter(Box box, String counter) {
         return box.system().countsByWeight()
-                ? box.valid(StrictJson.parse(counter).orElseThrow().path(0))
-                : box.valid(counter);
+                ? box.parseChoice(StrictJson.parse(counter).orElseThrow().path(0))
+                : box.parseChoice(counter);
     }
 }

@@ -73,7 +73,7 @@ public class WithdrawalResource {
     }
 
     private Response asAdmin(Box box, int choice, UUID userId) {
-        return roles.refuses(
+        return roles.checkRole(
                         box.spaceId(),
                         userId,
                         SpaceRole.ADMIN,

@@ -46,11 +46,11 @@ public class ElectorateReads {
     }
 
     /** The voter's weight, with the delegations that it comes from and goes to. */
-    VoterView explained(Box box, ElectorateRows.Entry entry) {
+    VoterView explain(Box box, ElectorateRows.Entry entry) {
         Voter voter = entry.voter();
         UUID proposalId = box.proposalId();
         return reads.read(connection ->
-                explained(
+                explain(
                         connection,
                         proposalId,
                         voter,
@@ -65,7 +65,7 @@ public class ElectorateReads {
      * The voter's weight and delegations, read through {@code connection}.
      * @param delegated whether any voter in the electorate has delegated weight
      */
-    public static VoterView explained(
+    public static VoterView explain(
             Connection connection,
             UUID proposalId,
             Voter voter,

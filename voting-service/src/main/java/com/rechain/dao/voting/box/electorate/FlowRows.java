@@ -40,14 +40,14 @@ AND flow.amount = entry.own_weight + entry.received_weight\
     record FlowQuery(UUID proposalId, UUID voterId, int after, int limit) {}
 
     static List<FlowView> received(Connection connection, FlowQuery query) throws SQLException {
-        return shown(connection, "target_id", query);
+        return select(connection, "target_id", query);
     }
 
     static List<FlowView> given(Connection connection, FlowQuery query) throws SQLException {
-        return shown(connection, "owner_id", query);
+        return select(connection, "owner_id", query);
     }
 
-    private static List<FlowView> shown(Connection connection, String column, FlowQuery query)
+    private static List<FlowView> select(Connection connection, String column, FlowQuery query)
             throws SQLException {
         return Sql.of(SHOWN.formatted(column))
                 .with(query.proposalId(), query.voterId(), query.after(), query.limit())

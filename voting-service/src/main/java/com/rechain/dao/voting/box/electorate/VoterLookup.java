@@ -39,9 +39,9 @@ public class VoterLookup {
     public Optional<Found> find(Box box, UUID userId, boolean isCaller) {
         return electorates
                 .entry(box.proposalId(), userId)
-                .or(() -> isCaller ? admitted(box, userId) : admittedWithAll(box, userId))
+                .or(() -> isCaller ? admitAndFind(box, userId) : admitAllAndFind(box, userId))
                 .map(entry -> {
-                    VoterView view = electorates.explained(box, entry);
+                    VoterView view = electorates.explain(box, entry);
                     return new Found(boxes.isSealed(box) ? view.sealed() : view, entry.hasBallot());
                 });
     }
@@ -50,7 +50,7 @@ public class VoterLookup {
      * Admits all invitees who have joined, then repeats the lookup. Calls user-service only while
      * some invitees have no account.
      */
-    private Optional<ElectorateRows.Entry> admittedWithAll(Box box, UUID userId) {
+    private Optional<ElectorateRows.Entry> admitAllAndFind(Box box, UUID userId) {
         if (!box.rules().inviteesEligible()) {
             return Optional.empty();
         }
@@ -58,7 +58,7 @@ public class VoterLookup {
         return electorates.entry(box.proposalId(), userId);
     }
 
-    private Optional<ElectorateRows.Entry> admitted(Box box, UUID userId) {
+    private Optional<ElectorateRows.Entry> admitAndFind(Box box, UUID userId) {
         return switch (invitees.admit(userId, box)) {
             case INVITED -> electorates.entry(box.proposalId(), userId);
             case NOT_INVITED -> Optional.empty();

@@ -112,7 +112,7 @@ public final class DeskState {
     }
 
     /** Whether an entry is neither undone, nor an undo or the request for one. */
-    public boolean stands(JournalEntry entry) {
+    public boolean isStanding(JournalEntry entry) {
         return entry.undoes() == null && !isUndone(entry.number());
     }
 

@@ -92,8 +92,8 @@ public class Floors {
 
     /** Reads the meeting from the primary; fetches it from proposal-service if it is missing. */
     public Optional<FloorState> read(UUID meetingId) {
-        return stored(meetingId)
-                .or(() -> copies.fetch(meetingId) ? stored(meetingId) : Optional.empty());
+        return readStored(meetingId)
+                .or(() -> copies.fetch(meetingId) ? readStored(meetingId) : Optional.empty());
     }
 
     /** The stored copy, without its journal. Never calls proposal-service. */
@@ -107,7 +107,7 @@ public class Floors {
     /** Refetches a stored meeting; falls back to the stored copy if proposal-service is down. */
     public FloorState refresh(UUID meetingId) {
         copies.tryFetch(meetingId);
-        return stored(meetingId).orElseThrow();
+        return readStored(meetingId).orElseThrow();
     }
 
     /**
@@ -120,22 +120,22 @@ public class Floors {
         return Optional.ofNullable(lastRead.getIfPresent(meetingId))
                 .map(FloorState::meeting)
                 .filter(hasVote)
-                .or(() -> stored(meetingId).map(FloorState::meeting).filter(hasVote))
+                .or(() -> readStored(meetingId).map(FloorState::meeting).filter(hasVote))
                 .or(() ->
                         copies.fetch(meetingId)
-                                ? stored(meetingId).map(FloorState::meeting).filter(hasVote)
+                                ? readStored(meetingId).map(FloorState::meeting).filter(hasVote)
                                 : Optional.empty());
     }
 
     /** Stores a meeting from proposal-service, unless the stored copy is newer. */
     public FloorState store(Meeting meeting) {
         copies.store(meeting);
-        return stored(meeting.id()).orElseThrow();
+        return readStored(meeting.id()).orElseThrow();
     }
 
     /** Sets the item or amendment under discussion; null clears it. */
     public void show(UUID meetingId, @Nullable UUID subjectId) {
-        primary.call(connection -> MeetingRows.show(connection, meetingId, subjectId));
+        primary.call(connection -> MeetingRows.setSubject(connection, meetingId, subjectId));
         invalidations.now(List.of(tag(meetingId)));
     }
 
@@ -144,7 +144,7 @@ public class Floors {
         return state(connection, meetingId, MeetingRows.lock(connection, meetingId));
     }
 
-    private Optional<FloorState> stored(UUID meetingId) {
+    private Optional<FloorState> readStored(UUID meetingId) {
         return primary.call(connection -> {
             Optional<MeetingRows.Head> head = MeetingRows.head(connection, meetingId);
             return head.isEmpty()

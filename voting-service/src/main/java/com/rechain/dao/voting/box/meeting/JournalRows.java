@@ -66,7 +66,7 @@ public final class JournalRows {
                                     entry.carriedFrom());
                         })
                 .update(connection);
-        MeetingRows.countEntries(connection, meetingId, entries.getLast().number());
+        MeetingRows.setEntryCount(connection, meetingId, entries.getLast().number());
     }
 
     static List<JournalEntry> after(Connection connection, UUID meetingId, int number)

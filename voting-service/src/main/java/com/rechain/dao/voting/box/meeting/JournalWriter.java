@@ -34,7 +34,7 @@ public class JournalWriter {
                         .toList();
         for (List<OutboxMessage> page : pages(events)) {
             OutboxRows.insert(connection, page);
-            AfterCommit.run(outbox::inserted);
+            AfterCommit.run(outbox::notifyInserted);
         }
         return next;
     }

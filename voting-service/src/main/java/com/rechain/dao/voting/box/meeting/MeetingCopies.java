@@ -115,7 +115,7 @@ class MeetingCopies {
             return false;
         }
         MeetingRows.replace(connection, meeting, UncheckedJson.text(json, meeting));
-        journal.follow(connection, meeting, stored, carriedOver);
+        journal.update(connection, meeting, stored, carriedOver);
         for (VoteRecord step : new StepRecords(meeting).after(stored.loggedSteps())) {
             LogRecordRows.append(connection, step);
         }

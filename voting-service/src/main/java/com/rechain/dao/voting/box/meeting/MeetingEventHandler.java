@@ -48,7 +48,7 @@ class MeetingEventHandler implements EventHandler {
         UUID meetingId = change.meetingId();
         if (!copies.has(meetingId, change.version()) && !copies.tryFetch(meetingId)) {
             primary.call(
-                    connection -> MeetingRows.announce(connection, meetingId, change.version()));
+                    connection -> MeetingRows.setAnnouncedVersion(connection, meetingId, change.version()));
         }
     }
 }

@@ -67,16 +67,16 @@ final class MeetingRows {
                 .update(connection);
     }
 
-    static int announce(Connection connection, UUID meetingId, long version) throws SQLException {
+    static int setAnnouncedVersion(Connection connection, UUID meetingId, long version) throws SQLException {
         return Sql.of(ANNOUNCE).with(version, meetingId).update(connection);
     }
 
-    static int show(Connection connection, UUID meetingId, @Nullable UUID subjectId)
+    static int setSubject(Connection connection, UUID meetingId, @Nullable UUID subjectId)
             throws SQLException {
         return Sql.of(SHOW).with(subjectId, meetingId).update(connection);
     }
 
-    static void countEntries(Connection connection, UUID meetingId, int entries)
+    static void setEntryCount(Connection connection, UUID meetingId, int entries)
             throws SQLException {
         Sql.of(COUNT).with(entries, meetingId).update(connection);
     }

@@ -49,13 +49,13 @@ public final class NoticeEntries {
         List<JournalEntry> entries = new ArrayList<>();
         for (JournalEntry proxy : origin.proxies()) {
             ElectorateApi.RegisterEntry giver = members.get(proxy.memberId());
-            boolean holds =
+            boolean isValid =
                     !proxy.isPending()
                             && giver != null
                             && !giver.weight().equals("0")
                             && members.containsKey(proxy.holderId())
                             && !origin.holders().containsKey(proxy.holderId());
-            if (holds
+            if (isValid
                     && (limit == null || held.merge(proxy.holderId(), 1, Integer::sum) <= limit)) {
                 JournalLine line =
                         new JournalLine(
@@ -96,9 +96,9 @@ public final class NoticeEntries {
         List<JournalEntry> entries = new ArrayList<>();
         for (JournalEntry entry : desk.entries()) {
             boolean isWaiting = entry.isCorrection() && desk.corrections().contains(entry);
-            boolean holds = !entry.isPending() && desk.stands(entry);
-            if ((entry.isAttendance() && (holds || isWaiting))
-                    || (holds && revived.contains(entry.memberId()))) {
+            boolean isEffective = !entry.isPending() && desk.isStanding(entry);
+            if ((entry.isAttendance() && (isEffective || isWaiting))
+                    || (isEffective && revived.contains(entry.memberId()))) {
                 entries.add(
                         new JournalEntry(
                                 desk.size() + entries.size() + 1,

@@ -67,7 +67,7 @@ class NoticeJournal {
      * Appends the inherited proxies of a new meeting, or undoes check-ins after a postponement.
      * @param stored the locked row as it was before this version of the meeting
      */
-    void follow(
+    void update(
             Connection connection,
             Meeting meeting,
             MeetingRows.Head stored,
@@ -85,7 +85,7 @@ class NoticeJournal {
             writer.append(
                     connection, meeting, desk, NoticeEntries.postponed(desk, postponement.get()));
             // Clear the current item, or members could still check in to an online meeting.
-            MeetingRows.show(connection, meeting.id(), null);
+            MeetingRows.setSubject(connection, meeting.id(), null);
         }
     }
 

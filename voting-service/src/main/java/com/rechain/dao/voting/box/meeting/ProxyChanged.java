@@ -33,13 +33,13 @@ public record ProxyChanged(
                 .forEach(entry -> lastLines.put(entry.memberId(), entry.line()));
         List<ProxyChanged> events = new ArrayList<>();
         lastLines.forEach((giver, line) -> {
-            UUID old = before.holders().get(giver);
-            UUID next = after.holders().get(giver);
-            if (old != null && !Objects.equals(old, next)) {
-                events.add(of(meeting, line, old, false));
+            UUID oldHolder = before.holders().get(giver);
+            UUID newHolder = after.holders().get(giver);
+            if (oldHolder != null && !Objects.equals(oldHolder, newHolder)) {
+                events.add(of(meeting, line, oldHolder, false));
             }
-            if (next != null && !Objects.equals(old, next)) {
-                events.add(of(meeting, line, next, true));
+            if (newHolder != null && !Objects.equals(oldHolder, newHolder)) {
+                events.add(of(meeting, line, newHolder, true));
             }
         });
         return events;

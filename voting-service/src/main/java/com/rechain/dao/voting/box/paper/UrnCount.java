@@ -42,12 +42,12 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
      * Runs no query for a non-secret vote.
      */
     public static boolean hasTooFewOnline(Connection connection, Box box) throws SQLException {
-        long least = box.rules().provisions().leastBallots();
-        if (least <= 1 || box.rules().system() == SystemName.OPTIMISTIC) {
+        long minBallots = box.rules().provisions().leastBallots();
+        if (minBallots <= 1 || box.rules().system() == SystemName.OPTIMISTIC) {
             return false;
         }
         long online = find(connection, box).encrypted(TallyRows.running(connection, box)).ballots();
-        return online > 0 && online < least;
+        return online > 0 && online < minBallots;
     }
 
     /** Whether the urn's totals are consistent with the weight of its stored ballots. */

@@ -128,7 +128,7 @@ public class BallotStatusReads {
             return Optional.of(new Read(row, null));
         }
         VoterView view =
-                ElectorateReads.explained(
+                ElectorateReads.explain(
                         connection, box.proposalId(), voter, row.inviteeId(), row.delegated());
         return Optional.of(
                 new Read(row, box.hidesUntilClose() && !row.isUnsealed() ? view.sealed() : view));

@@ -20,13 +20,13 @@ public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
         List<String> records = zip.writeLog();
         writePage(records);
         zip.begin(ArchiveFile.ELECTORATE);
-        zip.lines(Ids.BEFORE_ALL, ArchiveRows::members);
-        zip.lines(Ids.BEFORE_ALL, ArchiveRows::invitees);
+        zip.writeLines(Ids.BEFORE_ALL, ArchiveRows::members);
+        zip.writeLines(Ids.BEFORE_ALL, ArchiveRows::invitees);
         zip.begin(ArchiveFile.FLOWS);
-        zip.lines(-1, ArchiveRows::flows);
+        zip.writeLines(-1, ArchiveRows::flows);
         zip.begin(ArchiveFile.BALLOTS);
         int page = content.box().kind().archivePageSize();
-        zip.lines(
+        zip.writeLines(
                 Ids.BEFORE_ALL,
                 page,
                 (connection, id, after) -> ArchiveRows.ballots(connection, id, after, page));
@@ -38,9 +38,9 @@ public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
 
     private void writeElection() throws IOException {
         zip.begin(ArchiveFile.REPLACED);
-        zip.lines(ArchiveRows.Revision.BEFORE_ALL, ArchiveRows::replaced);
+        zip.writeLines(ArchiveRows.Revision.BEFORE_ALL, ArchiveRows::replaced);
         zip.begin(ArchiveFile.CREDENTIALS);
-        zip.lines(Ids.BEFORE_ALL, ArchiveRows::credentials);
+        zip.writeLines(Ids.BEFORE_ALL, ArchiveRows::credentials);
 
         new PublicDataFile(
                         content.box(),

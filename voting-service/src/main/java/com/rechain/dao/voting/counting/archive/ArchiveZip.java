@@ -93,12 +93,12 @@ public final class ArchiveZip {
     }
 
     /** Appends the lines of all pages to the current file. */
-    <K> void lines(K beforeAll, Pages<K> pages) {
-        lines(beforeAll, ArchiveRows.PAGE, pages);
+    <K> void writeLines(K beforeAll, Pages<K> pages) {
+        writeLines(beforeAll, ArchiveRows.PAGE, pages);
     }
 
-    <K> void lines(K beforeAll, int pageSize, Pages<K> pages) {
-        each(beforeAll, pageSize, pages, line -> println(line.text()));
+    <K> void writeLines(K beforeAll, int pageSize, Pages<K> pages) {
+        forEachLine(beforeAll, pageSize, pages, line -> println(line.text()));
     }
 
     /** Writes the files about the public log; returns the records other than ballot labels. */
@@ -113,12 +113,12 @@ public final class ArchiveZip {
         MerkleProofs.consistency(tree, anchor.since(), size).forEach(this::println);
 
         Map<String, String> records = new HashMap<>();
-        each("", ArchiveRows::records, line -> records.put(line.key(), line.text()));
+        forEachLine("", ArchiveRows::records, line -> records.put(line.key(), line.text()));
         List<String> logged = new ArrayList<>();
         LongStream.Builder positions = LongStream.builder();
         LongStream.Builder hashes = LongStream.builder();
         begin(ArchiveFile.ENTRIES);
-        each(
+        forEachLine(
                 -1L,
                 (connection, _, after) -> ArchiveRows.entries(connection, id, after, size),
                 entry -> {
@@ -132,7 +132,7 @@ public final class ArchiveZip {
         begin(ArchiveFile.RECORDS);
         logged.forEach(this::println);
         long[] inLog = hashes.build().sorted().toArray();
-        each(
+        forEachLine(
                 ArchiveRows.Revision.BEFORE_ALL,
                 ArchiveRows::labels,
                 label -> {
@@ -152,11 +152,11 @@ public final class ArchiveZip {
         List<Line<K>> after(Connection connection, UUID proposalId, K key) throws SQLException;
     }
 
-    private <K> void each(K beforeAll, Pages<K> pages, Consumer<Line<K>> reader) {
-        each(beforeAll, ArchiveRows.PAGE, pages, reader);
+    private <K> void forEachLine(K beforeAll, Pages<K> pages, Consumer<Line<K>> reader) {
+        forEachLine(beforeAll, ArchiveRows.PAGE, pages, reader);
     }
 
-    private <K> void each(K beforeAll, int pageSize, Pages<K> pages, Consumer<Line<K>> reader) {
+    private <K> void forEachLine(K beforeAll, int pageSize, Pages<K> pages, Consumer<Line<K>> reader) {
         List<Line<K>> page = List.of();
         do {
             K after = page.isEmpty() ? beforeAll : page.getLast().key();

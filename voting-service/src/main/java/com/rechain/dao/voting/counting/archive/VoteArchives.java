@@ -37,20 +37,20 @@ public class VoteArchives {
     private static final int ATTEMPTS = 10;
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private final PrimaryFirstReads newest;
+    private final PrimaryFirstReads primaryFirst;
     private final ReplicaReads reads;
     private final LogReads log;
     private final ProposalServiceApi proposals;
     private final PrimaryTime time;
 
     VoteArchives(
-            PrimaryFirstReads newest,
+            PrimaryFirstReads primaryFirst,
             ReplicaReads reads,
             LogReads log,
             @RestClient ProposalServiceApi proposals,
             PrimaryTime time) {
         this.time = time;
-        this.newest = newest;
+        this.primaryFirst = primaryFirst;
         this.reads = reads;
         this.log = log;
         this.proposals = proposals;
@@ -112,7 +112,7 @@ public class VoteArchives {
         long needed =
                 last.entrySet().stream()
                         .mapToLong(one ->
-                                newest.read(
+                                primaryFirst.read(
                                                 0,
                                                 connection ->
                                                         sizeWith(
@@ -162,7 +162,7 @@ public class VoteArchives {
         if (minFormat >= ArchiveFile.INELIGIBLE_FORMAT) {
             return minFormat;
         }
-        if (newest.read(0, connection -> hasIneligible(connection, result.box())).value()) {
+        if (primaryFirst.read(0, connection -> hasIneligible(connection, result.box())).value()) {
             return ArchiveFile.INELIGIBLE_FORMAT;
         }
         JsonNode document = StrictJson.parse(result.document()).orElseThrow();

@@ -57,8 +57,8 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
                     table,
                     hasAttendance
                             ? List.of(
-                                    whole(present, "/voters"),
-                                    scale.amount(whole(present, "/weight")))
+                                    integerAt(present, "/voters"),
+                                    scale.amount(integerAt(present, "/weight")))
                             : List.of(),
                     option,
                     score.path("label").asText(),
@@ -68,10 +68,10 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
                     exact(score.path("exact").asText(), ofScores),
                     winners.contains(option) ? "yes" : "no",
                     result.outcome(),
-                    whole(document, "/cast/ballots"),
-                    scale.amount(whole(document, "/cast/weight")),
-                    whole(document, "/eligible/voters"),
-                    scale.amount(whole(document, "/eligible/weight")),
+                    integerAt(document, "/cast/ballots"),
+                    scale.amount(integerAt(document, "/cast/weight")),
+                    integerAt(document, "/eligible/voters"),
+                    scale.amount(integerAt(document, "/eligible/weight")),
                     Instant.parse(document.path("endsAt").asText()),
                     result.certifiedAt(),
                     result.proposalId(),
@@ -100,7 +100,7 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
                 : fraction + "0".repeat(scale.decimals());
     }
 
-    private static BigInteger whole(JsonNode document, String path) {
+    private static BigInteger integerAt(JsonNode document, String path) {
         return new BigInteger(document.at(path).asText());
     }
 }

@@ -94,7 +94,7 @@ public class TallyAnnouncer {
                             .toList();
             if (!shown.isEmpty()) {
                 changed.addAll(primary.transact(connection -> announce(connection, shown)));
-                outbox.inserted();
+                outbox.notifyInserted();
             }
         } catch (RuntimeException e) {
             LOG.debugf(

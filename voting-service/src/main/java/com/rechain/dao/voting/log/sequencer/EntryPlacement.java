@@ -21,24 +21,24 @@ final class EntryPlacement {
      */
     static Optional<List<LogEntry>> place(
             Connection connection, long signed, List<LogEntry> entries) throws SQLException {
-        if (!entries.isEmpty() && isAdded(connection, signed, entries)) {
+        if (!entries.isEmpty() && tryAdd(connection, signed, entries)) {
             return Optional.of(entries);
         }
         // Usually empty: these were placed by a sequencer that stopped before signing.
         List<LogEntry> unsigned =
                 new ArrayList<>(LogEntryRows.range(connection, signed, Long.MAX_VALUE));
         long next = signed + unsigned.size();
-        if (isAdded(connection, next, entries)) {
+        if (tryAdd(connection, next, entries)) {
             unsigned.addAll(entries);
             return Optional.of(unsigned);
         }
         // Read again, because another sequencer may have placed some of them just now.
-        return isAdded(connection, next, withoutPosition(connection, entries))
+        return tryAdd(connection, next, withoutPosition(connection, entries))
                 ? Optional.of(LogEntryRows.range(connection, signed, Long.MAX_VALUE))
                 : Optional.empty();
     }
 
-    private static boolean isAdded(Connection connection, long first, List<LogEntry> entries)
+    private static boolean tryAdd(Connection connection, long first, List<LogEntry> entries)
             throws SQLException {
         try {
             if (!entries.isEmpty()) {

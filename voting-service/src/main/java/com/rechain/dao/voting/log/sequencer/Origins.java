@@ -26,7 +26,7 @@ final class Origins {
     private final LogSigner signer;
     private final Runnable onNewOrigin;
     private volatile @Nullable Checkpoint last;
-    private @Nullable String withKeys;
+    private @Nullable String originWithPublishedKeys;
     private boolean beginning;
 
     /**
@@ -49,7 +49,7 @@ final class Origins {
      * Checks the head against the last checkpoint that this instance saw, and publishes the keys.
      * If they conflict, as after a failover that lost commits, ends the origin and returns false.
      */
-    boolean follows(Connection connection, LogHead head) throws SQLException {
+    boolean acceptHead(Connection connection, LogHead head) throws SQLException {
         SignedCheckpoint signed = head.signed();
         if (signed == null) {
             return true;
@@ -71,7 +71,7 @@ final class Origins {
     }
 
     /** The origin for the next checkpoint. If there is none, creates one and publishes its keys. */
-    String of(Connection connection, LogHead head) throws SQLException {
+    String resolveOrigin(Connection connection, LogHead head) throws SQLException {
         SignedCheckpoint signed = head.signed();
         beginning = signed == null;
         if (signed == null) {
@@ -85,8 +85,8 @@ final class Origins {
         return signed.origin();
     }
 
-    /** Notes that a checkpoint under the origin from {@link #of} is committed. */
-    void published(Checkpoint checkpoint) {
+    /** Notes that a checkpoint under the origin from {@link #resolveOrigin} is committed. */
+    void recordPublished(Checkpoint checkpoint) {
         last = checkpoint;
         if (beginning) {
             LOG.infof(
@@ -97,10 +97,10 @@ final class Origins {
     }
 
     private void publishKeys(Connection connection, String origin, long size) throws SQLException {
-        if (!origin.equals(withKeys)) {
+        if (!origin.equals(originWithPublishedKeys)) {
             LogKeyRows.add(connection, signer.receiptKey(), size);
             LogKeyRows.add(connection, signer.checkpointKey(origin), size);
-            withKeys = origin;
+            originWithPublishedKeys = origin;
         }
     }
 }

@@ -72,7 +72,7 @@ public final class Sequencer {
      */
     Step step(Connection connection) throws SQLException {
         LogHead head = LogHeadRows.find(connection);
-        if (!origins.follows(connection, head)) {
+        if (!origins.acceptHead(connection, head)) {
             return Step.BEHIND;
         }
         boolean leads = id.equals(head.leader());
@@ -84,7 +84,7 @@ public final class Sequencer {
         if (queued.isEmpty() && !needsSignature(head.signed())) {
             return leads ? Step.LEADING : Step.IDLE;
         }
-        if (!leads && !LogHeadRows.lead(connection, id)) {
+        if (!leads && !LogHeadRows.takeLease(connection, id)) {
             return Step.IDLE;
         }
         List<Queued> batch = batchOf(queued);
@@ -99,7 +99,7 @@ public final class Sequencer {
      */
     boolean log(Connection connection, LogHead head, List<Queued> batch) throws SQLException {
         MerkleTree tree = head.tree();
-        String origin = origins.of(connection, head);
+        String origin = origins.resolveOrigin(connection, head);
         List<LogEntry> entries =
                 batch.stream()
                         .flatMap(row -> row.entries().stream())
@@ -120,7 +120,7 @@ public final class Sequencer {
         if (!LogHeadRows.advance(connection, head.signed(), tree, signer.sign(checkpoint), id)) {
             return false;
         }
-        origins.published(checkpoint);
+        origins.recordPublished(checkpoint);
         hasSeenOwnKey = true;
         // Dequeue last, so that the entries are found again after a crash.
         for (List<Queued> ofShard :

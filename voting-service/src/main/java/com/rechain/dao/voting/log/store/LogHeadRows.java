@@ -41,7 +41,7 @@ public final class LogHeadRows {
     }
 
     /** Takes the lease; returns false if an unexpired lease exists. */
-    public static boolean lead(Connection connection, UUID sequencer) throws SQLException {
+    public static boolean takeLease(Connection connection, UUID sequencer) throws SQLException {
         return Sql.of(LEAD).with(sequencer).update(connection) == 1;
     }
 

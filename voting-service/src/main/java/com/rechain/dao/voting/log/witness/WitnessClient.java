@@ -26,14 +26,14 @@ final class WitnessClient {
     private static final Pattern SETTING = Pattern.compile("(\\S+) +(https?://\\S+?)/*");
 
     private final NoteKey key;
-    private final URI address;
+    private final URI url;
 
     /** The log size that the witness cosigned last, as far as this instance knows. */
-    private long known;
+    private long cosignedSize;
 
-    private WitnessClient(NoteKey key, URI address) {
+    private WitnessClient(NoteKey key, URI url) {
         this.key = key;
-        this.address = address;
+        this.url = url;
     }
 
     /** The result of a request. */
@@ -75,13 +75,13 @@ final class WitnessClient {
             throws InterruptedException {
         try {
             HttpResponse<String> answer =
-                    send(http, signed, tree, known <= signed.size() ? known : 0);
+                    send(http, signed, tree, cosignedSize <= signed.size() ? cosignedSize : 0);
             if (answer.statusCode() == 409 && answer.body().matches("[0-9]{1,18}\n")) {
-                known = Long.parseLong(answer.body().strip());
-                if (known > signed.size()) {
-                    return new Outcome.Ahead(known);
+                cosignedSize = Long.parseLong(answer.body().strip());
+                if (cosignedSize > signed.size()) {
+                    return new Outcome.Ahead(cosignedSize);
                 }
-                answer = send(http, signed, tree, known);
+                answer = send(http, signed, tree, cosignedSize);
             }
             return answer.statusCode() == 200
                     ? cosignature(signed, answer.body())
@@ -99,7 +99,7 @@ final class WitnessClient {
                 .forEach(
                         hash -> body.append(Base64.getEncoder().encodeToString(hash)).append('\n'));
         HttpRequest request =
-                HttpRequest.newBuilder(address)
+                HttpRequest.newBuilder(url)
                         .POST(HttpRequest.BodyPublishers.ofString(body + "\n" + signed.note()))
                         .build();
         return HttpCalls.send(
@@ -111,7 +111,7 @@ final class WitnessClient {
     }
 
     private Outcome cosignature(SignedCheckpoint signed, String lines) {
-        known = signed.size();
+        cosignedSize = signed.size();
         return SignedNote.parse(signed.note().text() + "\n" + lines)
                 .flatMap(note -> note.signatureBy(key))
                 .<Outcome>map(Outcome.Cosigned::new)

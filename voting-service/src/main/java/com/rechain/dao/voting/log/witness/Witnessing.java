@@ -61,7 +61,7 @@ public class Witnessing {
         List<SignedNote.Line> added = new ArrayList<>();
         for (WitnessClient witness : witnesses) {
             if (signed.note().signatureBy(witness.key()).isPresent()) {
-                note(witness, null);
+                recordStatus(witness, null);
             } else {
                 ask(witness, signed).ifPresent(added::add);
             }
@@ -79,23 +79,23 @@ public class Witnessing {
         }
         switch (witness.cosign(http, signed, log.tree(signed.size()))) {
             case WitnessClient.Outcome.Cosigned(SignedNote.Line signature) -> {
-                note(witness, null);
+                recordStatus(witness, null);
                 return Optional.of(signature);
             }
             case WitnessClient.Outcome.Ahead(long size) ->
-                    note(
+                    recordStatus(
                             witness,
                             size > log.head().tree().size()
                                     ? "it has cosigned "
                                             + size
                                             + " entries, so the log has lost some"
                                     : null);
-            case WitnessClient.Outcome.Failed(String why) -> note(witness, why);
+            case WitnessClient.Outcome.Failed(String why) -> recordStatus(witness, why);
         }
         return Optional.empty();
     }
 
-    private void note(WitnessClient witness, @Nullable String failure) {
+    private void recordStatus(WitnessClient witness, @Nullable String failure) {
         Objects.requireNonNull(failing.get(witness)).set(failure == null ? 0 : 1);
         if (failure != null) {
             LOG.warnf(

@@ -43,7 +43,7 @@ public class FloorAccess {
     }
 
     /** The meeting, if the caller may see its space. */
-    public FloorState reader(UUID meetingId) {
+    public FloorState requireReader(UUID meetingId) {
         return floors.find(meetingId)
                 .filter(floor -> maySee(floor, caller.userId()))
                 .orElseThrow(() ->
@@ -51,8 +51,8 @@ public class FloorAccess {
                                 PlatformProblem.NOT_FOUND.with("There is no such meeting.")));
     }
 
-    public FloorState member(UUID meetingId) {
-        FloorState floor = reader(meetingId);
+    public FloorState requireMember(UUID meetingId) {
+        FloorState floor = requireReader(meetingId);
         if (role(floor, userId()).isEmpty()) {
             throw forbidden("Only members of the space take part in its meetings.");
         }
@@ -60,32 +60,32 @@ public class FloorAccess {
     }
 
     /** The meeting, if the caller is an officer, owner or admin. Use it for reads. */
-    public FloorState officerOrAdmin(UUID meetingId) {
-        FloorState floor = member(meetingId);
+    public FloorState requireOfficerOrAdmin(UUID meetingId) {
+        FloorState floor = requireMember(meetingId);
         boolean isKnown =
                 floor.meeting().officers().includes(userId())
                         || role(floor, userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
-        return isKnown && !caller.require().hasBallotLink() ? floor : officer(meetingId);
+        return isKnown && !caller.require().hasBallotLink() ? floor : requireOfficer(meetingId);
     }
 
-    public FloorState officer(UUID meetingId) {
-        return inOffice(meetingId, MeetingOfficers::includes, "an officer");
+    public FloorState requireOfficer(UUID meetingId) {
+        return requireOffice(meetingId, MeetingOfficers::includes, "an officer");
     }
 
     /** The meeting, if the caller is its chair or its secretary. */
-    public FloorState leader(UUID meetingId) {
-        return inOffice(meetingId, MeetingOfficers::leads, "the chair or the secretary");
+    public FloorState requireLeader(UUID meetingId) {
+        return requireOffice(meetingId, MeetingOfficers::leads, "the chair or the secretary");
     }
 
-    public FloorState chair(UUID meetingId) {
-        return inOffice(
+    public FloorState requireChair(UUID meetingId) {
+        return requireOffice(
                 meetingId, (officers, user) -> officers.chairId().equals(user), "the chair");
     }
 
-    public FloorState chairOrAdmin(UUID meetingId) {
+    public FloorState requireChairOrAdmin(UUID meetingId) {
         boolean isAdmin =
-                role(member(meetingId), userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
-        return inOffice(
+                role(requireMember(meetingId), userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
+        return requireOffice(
                 meetingId,
                 (officers, user) -> isAdmin || officers.chairId().equals(user),
                 "an admin or the chair");
@@ -104,9 +104,9 @@ public class FloorAccess {
     /**
      * Refetches the meeting, so that changes to officers or the agenda apply before their event.
      */
-    private FloorState inOffice(
+    private FloorState requireOffice(
             UUID meetingId, BiPredicate<MeetingOfficers, UUID> holds, String office) {
-        member(meetingId);
+        requireMember(meetingId);
         FloorState floor = floors.refresh(meetingId);
         if (caller.require().hasBallotLink() || !holds.test(floor.meeting().officers(), userId())) {
             throw forbidden("Only %s of the meeting can do this.".formatted(office));

@@ -79,7 +79,7 @@ public class ChairResource {
     @Problems("meeting-state: it is over, or postal")
     @Problems("vote-open, with proposalId")
     public Response call(@PathParam("id") UUID meetingId, @NotNull CallItemRequest request) {
-        chair.call(access.leader(meetingId), request.subjectId());
+        chair.call(access.requireLeader(meetingId), request.subjectId());
         return FloorResponses.of(reads.view(meetingId));
     }
 
@@ -106,7 +106,7 @@ public class ChairResource {
     @Problems("space-closed")
     public Response open(@PathParam("id") UUID meetingId, @NotNull @Valid OpenVoteRequest request) {
         chair.open(
-                request.heldAt() == null ? access.chair(meetingId) : access.officer(meetingId),
+                request.heldAt() == null ? access.requireChair(meetingId) : access.requireOfficer(meetingId),
                 access.userId(),
                 request);
         return FloorResponses.of(reads.view(meetingId));
@@ -129,7 +129,7 @@ public class ChairResource {
             @PathParam("proposalId") UUID proposalId,
             @NotNull CancelVoteRequest request) {
         cancellations.cancel(
-                access.chairOrAdmin(meetingId),
+                access.requireChairOrAdmin(meetingId),
                 proposalId,
                 access.userId(),
                 OfficerText.required("reason", request.reason()));
@@ -149,7 +149,7 @@ public class ChairResource {
     @Problems("state-conflict: a vote has just ended")
     public Response extend(
             @PathParam("id") UUID meetingId, @NotNull @Valid MeetingExtensionRequest request) {
-        chair.extend(access.chair(meetingId), access.userId(), request.endsAt());
+        chair.extend(access.requireChair(meetingId), access.userId(), request.endsAt());
         return FloorResponses.of(reads.view(meetingId));
     }
 
@@ -167,7 +167,7 @@ public class ChairResource {
     @Problems("vote-undecided: a postal vote has no outcome yet")
     @Problems("vote-open, with proposalId")
     public Response end(@PathParam("id") UUID meetingId) {
-        chair.end(access.leader(meetingId), access.userId());
+        chair.end(access.requireLeader(meetingId), access.userId());
         return FloorResponses.of(reads.view(meetingId));
     }
 
@@ -180,7 +180,7 @@ public class ChairResource {
     @Problems("meeting-state: its minutes are finished, or it was called off")
     @Problems("meeting-full")
     public Response resume(@PathParam("id") UUID meetingId) {
-        chair.resume(access.leader(meetingId), access.userId());
+        chair.resume(access.requireLeader(meetingId), access.userId());
         return FloorResponses.of(reads.view(meetingId));
     }
 }

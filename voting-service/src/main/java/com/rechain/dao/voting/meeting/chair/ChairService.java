@@ -106,7 +106,7 @@ class ChairService {
         if (!floor.isPostal() && !opening.subjectId().equals(floor.subjectId())) {
             floors.show(floor.id(), opening.subjectId());
         }
-        metrics.opened(startedAt);
+        metrics.recordOpening(startedAt);
     }
 
     /** Extends all votes of a postal meeting. A repeated request extends any that failed. */

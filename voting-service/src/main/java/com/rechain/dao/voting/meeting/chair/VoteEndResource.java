@@ -94,7 +94,7 @@ public class VoteEndResource {
             @PathParam("id") UUID proposalId, @NotNull @Valid CloseVoteRequest request) {
         return FloorResponses.of(
                 ends.close(
-                        chaired(proposalId),
+                        requireChairedBox(proposalId),
                         access.userId(),
                         Objects.requireNonNullElse(request.seconds(), 0),
                         Boolean.TRUE.equals(request.paper())));
@@ -114,7 +114,7 @@ public class VoteEndResource {
     @Problems("state-conflict: the vote is not open, or lacks the rule")
     @Problems("meeting-state: its meeting is postal")
     public Response extend(@PathParam("id") UUID proposalId, @NotNull ExtendVoteRequest request) {
-        Box box = chaired(proposalId);
+        Box box = requireChairedBox(proposalId);
         Instant endsAt = request.endsAt();
         return FloorResponses.of(
                 endsAt == null
@@ -122,7 +122,7 @@ public class VoteEndResource {
                         : ends.extend(box, access.userId(), endsAt));
     }
 
-    private Box chaired(UUID proposalId) {
+    private Box requireChairedBox(UUID proposalId) {
         Box box =
                 boxes.find(proposalId, Optional.of(access.userId()))
                         .orElseThrow(() ->
@@ -132,7 +132,7 @@ public class VoteEndResource {
         MeetingPart part = box.meeting();
         if (part == null) {
             Optional<Problem> refusal =
-                    roles.refuses(
+                    roles.checkRole(
                             box.spaceId(),
                             access.userId(),
                             SpaceRole.ADMIN,
@@ -141,7 +141,7 @@ public class VoteEndResource {
                 throw new ProblemException(refusal.get());
             }
         } else {
-            FloorState floor = access.chair(part.meetingId());
+            FloorState floor = access.requireChair(part.meetingId());
             if (floor.isPostal()) {
                 throw floor.refusal(
                         "The votes of a postal meeting end together, and never early. Extend the meeting instead.");

@@ -151,7 +151,7 @@ class VoteEnds {
         LogRecordRows.append(
                 connection,
                 MeetingRecords.endMoved(moved.proposalId(), moved.endsAt(), by, moved.movedAt()));
-        metrics.endMoved();
+        metrics.recordEndMove();
     }
 
     private static void requireMovable(Box box, BoxStatus status, Instant now) {

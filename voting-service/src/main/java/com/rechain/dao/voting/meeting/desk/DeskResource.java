@@ -59,7 +59,7 @@ public class DeskResource {
     @Problems("forbidden: you are no officer, owner or admin")
     @Problems("not-found: no such meeting, or you may not see it")
     public Response desk(@PathParam("id") UUID meetingId) {
-        access.officerOrAdmin(meetingId);
+        access.requireOfficerOrAdmin(meetingId);
         return FloorResponses.of(views.desk(floors.read(meetingId).orElseThrow()));
     }
 
@@ -72,7 +72,7 @@ public class DeskResource {
     @Problems("forbidden: you are no member")
     @Problems("not-found: no such meeting, or you may not see it")
     public Response journal(@PathParam("id") UUID meetingId) {
-        access.member(meetingId);
+        access.requireMember(meetingId);
         return FloorResponses.of(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
     }
 
@@ -95,7 +95,7 @@ public class DeskResource {
     @Problems("journal-full")
     public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
         return FloorResponses.of(
-                views.desk(journal.enter(access.officer(meetingId), access.userId(), request)));
+                views.desk(journal.enter(access.requireOfficer(meetingId), access.userId(), request)));
     }
 
     @POST
@@ -116,7 +116,7 @@ public class DeskResource {
     @Problems("journal-full")
     public Response confirm(
             @PathParam("id") UUID meetingId, @NotNull @Valid ProxyConfirmationRequest request) {
-        FloorState floor = access.officer(meetingId);
+        FloorState floor = access.requireOfficer(meetingId);
         return FloorResponses.of(
                 views.desk(
                         Boolean.TRUE.equals(request.discard())

@@ -44,7 +44,7 @@ class JournalService {
      * Writers queue on these locks, so that a rush of check-ins cannot use up the database
      * connections that ballots need.
      */
-    private final List<ReentrantLock> turns =
+    private final List<ReentrantLock> meetingLocks =
             Stream.generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
 
     private final Floors floors;
@@ -184,7 +184,7 @@ class JournalService {
             @Nullable Instant heldAt,
             Map<UUID, Instant> ends,
             Consumer<JournalChange> act) {
-        ReentrantLock turn = turn(known.id());
+        ReentrantLock meetingLock = acquireMeetingLock(known.id());
         try {
             return primary.transact(connection -> {
                 FloorState floor = floors.lock(connection, known.id());
@@ -199,7 +199,7 @@ class JournalService {
                 return append(connection, floor, change.entries());
             });
         } finally {
-            turn.unlock();
+            meetingLock.unlock();
         }
     }
 
@@ -207,7 +207,7 @@ class JournalService {
             throws SQLException {
         if (!entries.isEmpty()) {
             invalidations.afterCommit(List.of(Floors.tag(floor.id())));
-            metrics.entered(entries.size());
+            metrics.recordEntries(entries.size());
         }
         return new FloorState(
                 floor.meeting(),
@@ -215,8 +215,8 @@ class JournalService {
                 writer.append(connection, floor.meeting(), floor.desk(), entries));
     }
 
-    private ReentrantLock turn(UUID meetingId) {
-        ReentrantLock turn = turns.get(Math.floorMod(meetingId.hashCode(), LOCKS));
+    private ReentrantLock acquireMeetingLock(UUID meetingId) {
+        ReentrantLock turn = meetingLocks.get(Math.floorMod(meetingId.hashCode(), LOCKS));
         try {
             if (turn.tryLock(3, TimeUnit.SECONDS)) {
                 return turn;

@@ -16,7 +16,7 @@ public record JournalView(List<Line> lines) {
         return new JournalView(
                 desk.entries().stream()
                         .filter(entry -> !entry.isPending())
-                        .map(entry -> Line.of(entry, !desk.stands(entry)))
+                        .map(entry -> Line.of(entry, !desk.isStanding(entry)))
                         .toList());
     }
 

@@ -54,7 +54,7 @@ public class MyFloorResource {
     @Problems("forbidden: you are no member")
     @Problems("not-found: no such meeting, or you may not see it")
     public Response mine(@PathParam("id") UUID meetingId) {
-        access.member(meetingId);
+        access.requireMember(meetingId);
         return response(floors.read(meetingId).orElseThrow());
     }
 
@@ -70,7 +70,7 @@ public class MyFloorResource {
     @Problems("join-closed")
     @Problems("journal-full")
     public Response join(@PathParam("id") UUID meetingId) {
-        return response(journal.join(access.member(meetingId), access.userId()));
+        return response(journal.join(access.requireMember(meetingId), access.userId()));
     }
 
     @DELETE
@@ -124,7 +124,7 @@ public class MyFloorResource {
         UUID memberId = access.userId();
         return response(
                 journal.enter(
-                        access.member(meetingId),
+                        access.requireMember(meetingId),
                         memberId,
                         new JournalRequest(kind, memberId, holderId, null, null, null)));
     }

@@ -28,16 +28,16 @@ public class FloorMetrics {
         watched.addAndGet(change);
     }
 
-    public void entered(int count) {
+    public void recordEntries(int count) {
         entries.increment(count);
     }
 
     /** Records the opening of a vote that began at this {@link System#nanoTime}. */
-    public void opened(long startedAt) {
+    public void recordOpening(long startedAt) {
         openings.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
     }
 
-    public void endMoved() {
+    public void recordEndMove() {
         endMoves.increment();
     }
 }

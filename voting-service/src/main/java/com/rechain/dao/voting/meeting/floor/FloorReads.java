@@ -113,7 +113,7 @@ public class FloorReads {
         VoteRoll roll = roll(placed);
         DeskState desk = progress.floor().desk();
         Present present =
-                logged(status)
+                loggedAttendance(status)
                         .orElseGet(() ->
                                 roll.attendance(progress.floor().journal(), status).present());
         return new FloorVote(
@@ -145,7 +145,7 @@ public class FloorReads {
     /**
      * The attendance logged with a closed vote's result. Later journal entries do not change it.
      */
-    private Optional<Present> logged(BoxStatus status) {
+    private Optional<Present> loggedAttendance(BoxStatus status) {
         return status.state() == BoxState.CLOSED
                 ? primary.call(connection ->
                                 LogRecordRows.document(

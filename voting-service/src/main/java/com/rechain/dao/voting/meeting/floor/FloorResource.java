@@ -51,7 +51,7 @@ public class FloorResource {
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
     @Problems("not-found: no such meeting, or you may not see it")
     public Response floor(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(polls.get(access.reader(meetingId).id()).get());
+        return FloorResponses.of(polls.get(access.requireReader(meetingId).id()).get());
     }
 
     @GET
@@ -65,6 +65,6 @@ public class FloorResource {
     @Problems("not-found: no such meeting, or you may not see it")
     public Response missing(@PathParam("id") UUID meetingId) {
         return FloorResponses.of(
-                new MissingVoters(reads.missing(access.officerOrAdmin(meetingId).id())));
+                new MissingVoters(reads.missing(access.requireOfficerOrAdmin(meetingId).id())));
     }
 }

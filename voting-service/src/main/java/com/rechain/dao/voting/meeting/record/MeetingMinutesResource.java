@@ -97,7 +97,7 @@ public class MeetingMinutesResource {
     @Problems("not-found: no such meeting, or you may not see it")
     @Problems("unavailable: repeat the request after Retry-After")
     public Response facts(@PathParam("id") UUID meetingId) {
-        FloorState floor = floors.read(access.member(meetingId).id()).orElseThrow();
+        FloorState floor = floors.read(access.requireMember(meetingId).id()).orElseThrow();
         Meeting meeting = floor.meeting();
         MeetingRecord record = records.of(floor);
         Map<UUID, List<KeyHolder>> trustees =

@@ -73,7 +73,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are no member")
     public Response record(@PathParam("id") UUID meetingId) {
         return FloorResponses.of(
-                records.of(floors.read(access.member(meetingId).id()).orElseThrow()));
+                records.of(floors.read(access.requireMember(meetingId).id()).orElseThrow()));
     }
 
     @POST
@@ -90,7 +90,7 @@ public class MeetingRecordResource {
     @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
     public Response finish(@PathParam("id") UUID meetingId) {
         return FloorResponses.of(
-                records.of(minutes.finish(access.leader(meetingId), access.userId())));
+                records.of(minutes.finish(access.requireLeader(meetingId), access.userId())));
     }
 
     /** A text for the finished minutes. */
@@ -114,8 +114,8 @@ public class MeetingRecordResource {
     public Response add(@PathParam("id") UUID meetingId, @NotNull AddendumRequest request) {
         return FloorResponses.of(
                 records.of(
-                        minutes.add(
-                                access.leader(meetingId),
+                        minutes.addAddendum(
+                                access.requireLeader(meetingId),
                                 access.userId(),
                                 OfficerText.required("text", request.text()))));
     }
@@ -145,12 +145,12 @@ public class MeetingRecordResource {
                                     "The size of an earlier checkpoint. The archive then proves that the log continues it.")
                     @Min(0)
                     @Nullable Long since) {
-        FloorState floor = floors.read(access.reader(meetingId).id()).orElseThrow();
+        FloorState floor = floors.read(access.requireReader(meetingId).id()).orElseThrow();
         Meeting meeting = floor.meeting();
         if (meeting.isRehearsal()) {
             throw floor.refusal("A rehearsal has no archive.");
         }
-        if (minutes.seal(meeting).isEmpty()) {
+        if (minutes.ensureSealed(meeting).isEmpty()) {
             return ProblemResponses.of(
                     VotingProblem.MEETING_STATE
                             .with("A meeting has its archive once its minutes are finished.")

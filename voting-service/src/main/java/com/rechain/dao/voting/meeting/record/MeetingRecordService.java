@@ -51,7 +51,7 @@ class MeetingRecordService {
 
     MeetingRecord of(FloorState floor) {
         Meeting meeting = floor.meeting();
-        MeetingRecord.MinutesSeal seal = minutes.seal(meeting).orElse(null);
+        MeetingRecord.MinutesSeal seal = minutes.ensureSealed(meeting).orElse(null);
         List<String> addenda = minutes.addenda(meeting);
         List<Box> votes =
                 meeting.votes().stream()

@@ -62,8 +62,8 @@ class MinutesLifecycle {
     }
 
     /** Adds an addendum. Logs the minutes first; storing the new copy then logs the addendum. */
-    FloorState add(FloorState floor, UUID officer, String text) {
-        seal(floor.meeting());
+    FloorState addAddendum(FloorState floor, UUID officer, String text) {
+        ensureSealed(floor.meeting());
         return floors.store(meetings.add(floor.id(), new MeetingsApi.Addendum(officer, text)));
     }
 
@@ -93,7 +93,7 @@ class MinutesLifecycle {
      * The log record of finished minutes; empty if unfinished. Appends it on first use, so that a
      * failure between the two services needs no repair.
      */
-    Optional<MeetingRecord.MinutesSeal> seal(Meeting meeting) {
+    Optional<MeetingRecord.MinutesSeal> ensureSealed(Meeting meeting) {
         if (meeting.state() != MeetingState.FINISHED) {
             return Optional.empty();
         }

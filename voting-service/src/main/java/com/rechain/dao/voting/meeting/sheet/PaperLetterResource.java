@@ -53,7 +53,7 @@ public class PaperLetterResource {
             description = "For officers and admins.")
     @APIResponseSchema(value = PaperLetter.class, responseDescription = "The letter")
     public Response letter(@PathParam("id") UUID meetingId, @PathParam("memberId") UUID memberId) {
-        return after(access.officerOrAdmin(meetingId).meeting(), memberId, Optional::empty);
+        return runAndRespond(access.requireOfficerOrAdmin(meetingId).meeting(), memberId, Optional::empty);
     }
 
     @PUT
@@ -69,12 +69,12 @@ public class PaperLetterResource {
             @PathParam("id") UUID meetingId,
             @PathParam("memberId") UUID memberId,
             @NotNull @Valid PaperLetterRequest request) {
-        Meeting meeting = access.officer(meetingId).meeting();
-        return after(
+        Meeting meeting = access.requireOfficer(meetingId).meeting();
+        return runAndRespond(
                 meeting, memberId, () -> letters.save(meeting, memberId, access.userId(), request));
     }
 
-    private Response after(Meeting meeting, UUID memberId, Supplier<Optional<Problem>> step) {
+    private Response runAndRespond(Meeting meeting, UUID memberId, Supplier<Optional<Problem>> step) {
         return SheetRefusals.when(
                         meeting.details().form() != MeetingForm.POSTAL
                                 || !meeting.details().paper(),

@@ -72,7 +72,7 @@ record SheetCheck(
     }
 
     /** The errors of a draft. It may be empty, and in a secret vote it may lack its totals. */
-    List<FieldError> ofDraft(List<Sheet.Line> lines, @Nullable Urn urn) {
+    List<FieldError> draftErrors(List<Sheet.Line> lines, @Nullable Urn urn) {
         if (lines.size() > Sheet.MAX_ROWS) {
             return List.of(tooManyRows("rows"));
         }
@@ -81,14 +81,14 @@ record SheetCheck(
         Set<UUID> seen = new HashSet<>();
         for (int i = 0; i < lines.size(); i++) {
             Sheet.Line line = lines.get(i);
-            ofVoter("rows[" + i + "].voterId", line.voterId(), seen, isUrn).ifPresent(errors::add);
-            ofChoice("rows[" + i + "].choice", line, isUrn).ifPresent(errors::add);
+            voterError("rows[" + i + "].voterId", line.voterId(), seen, isUrn).ifPresent(errors::add);
+            choiceError("rows[" + i + "].choice", line, isUrn).ifPresent(errors::add);
         }
-        return errors.isEmpty() && urn != null ? ofTotals(urn, lines) : errors;
+        return errors.isEmpty() && urn != null ? totalsErrors(urn, lines) : errors;
     }
 
     /** The errors of a sheet that is handed over or confirmed. */
-    List<FieldError> ofComplete(List<Sheet.Line> lines, @Nullable Urn urn) {
+    List<FieldError> completeErrors(List<Sheet.Line> lines, @Nullable Urn urn) {
         if (lines.isEmpty()) {
             return List.of(
                     new FieldError(
@@ -102,7 +102,7 @@ record SheetCheck(
                                 "urn",
                                 "urn-needed",
                                 "The sheet of a secret vote needs a total for each option."))
-                : ofDraft(lines, urn);
+                : draftErrors(lines, urn);
     }
 
     static FieldError tooManyRows(String field) {
@@ -114,7 +114,7 @@ record SheetCheck(
         return new FieldError(field, "electorate", "This member has no vote on this item.");
     }
 
-    private Optional<FieldError> ofVoter(
+    private Optional<FieldError> voterError(
             String field, UUID voterId, Set<UUID> seen, boolean isUrn) {
         if (!seen.add(voterId)) {
             return error(field, "twice", "This member is on the sheet twice.");
@@ -135,7 +135,7 @@ record SheetCheck(
                 : error(field, "presence", "This member was not checked in during the vote.");
     }
 
-    private static Optional<FieldError> ofChoice(String field, Sheet.Line line, boolean isUrn) {
+    private static Optional<FieldError> choiceError(String field, Sheet.Line line, boolean isUrn) {
         if (isUrn == (line.choice() == null)) {
             return Optional.empty();
         }
@@ -147,7 +147,7 @@ record SheetCheck(
                 : error(field, "required", "Send a choice, or totals for the whole sheet.");
     }
 
-    private List<FieldError> ofTotals(Urn urn, List<Sheet.Line> lines) {
+    private List<FieldError> totalsErrors(Urn urn, List<Sheet.Line> lines) {
         if (!Urn.isPossible(box.rules())) {
             return List.of(
                     new FieldError(

@@ -36,9 +36,9 @@ public record SheetCorrection(
                 .toList();
     }
 
-    private static boolean matters(Sheet.Correction old, Sheet.@Nullable Line now) {
-        return now == null
-                || !(Objects.equals(old.choice(), now.choice())
-                        || old.enteredBy().equals(now.enteredBy()));
+    private static boolean matters(Sheet.Correction old, Sheet.@Nullable Line current) {
+        return current == null
+                || !(Objects.equals(old.choice(), current.choice())
+                        || old.enteredBy().equals(current.enteredBy()));
     }
 }

@@ -62,14 +62,14 @@ record SheetFacts(
                         roll.own(),
                         roll.flows(),
                         voted,
-                        isPostal ? roll.own().keySet() : VoteRoll.there(box, status, journal)));
+                        isPostal ? roll.own().keySet() : VoteRoll.checkedInDuring(box, status, journal)));
     }
 
     /** The error if the sheet cannot be handed over or confirmed as it is. */
     Optional<Problem> unlessComplete() {
         return SheetRefusals.unlessAwaited(status)
                 .or(() -> SheetRefusals.unlessDecryptable(tooFewOnline))
-                .or(() -> SheetRefusals.of(check.ofComplete(lines, sheet.urn())));
+                .or(() -> SheetRefusals.of(check.completeErrors(lines, sheet.urn())));
     }
 
     /** Whether all its rows were removed. Handing it over then asks to count without paper. */

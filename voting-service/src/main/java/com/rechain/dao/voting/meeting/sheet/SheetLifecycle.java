@@ -102,7 +102,7 @@ class SheetLifecycle {
     }
 
     Optional<Problem> confirm(Box box, FloorState floor, UUID officer, int version) {
-        return thenCount(
+        return transactAndCount(
                 box,
                 floor,
                 connection -> {
@@ -131,7 +131,7 @@ class SheetLifecycle {
     }
 
     Optional<Problem> waive(Box box, FloorState floor, UUID officer) {
-        return thenCount(
+        return transactAndCount(
                 box,
                 floor,
                 connection -> {
@@ -160,7 +160,7 @@ class SheetLifecycle {
                 });
     }
 
-    private Optional<Problem> thenCount(
+    private Optional<Problem> transactAndCount(
             Box box, FloorState floor, SqlFunction<Connection, Optional<Problem>> step) {
         Optional<Problem> refusal = primary.transact(step);
         if (refusal.isEmpty()) {
@@ -245,11 +245,11 @@ class SheetLifecycle {
 
     /** Wakes the outbox relay, and records a write per voter so that their cached lists refresh. */
     private void announce(Set<UUID> voters) {
-        outbox.inserted();
+        outbox.notifyInserted();
         long committed = time.latest();
         CompletableFuture.allOf(
                         voters.stream()
-                                .map(voter -> writes.note(voter, committed))
+                                .map(voter -> writes.recordWrite(voter, committed))
                                 .toArray(CompletableFuture<?>[]::new))
                 .join();
     }

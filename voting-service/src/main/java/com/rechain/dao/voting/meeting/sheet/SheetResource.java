@@ -61,8 +61,8 @@ public class SheetResource {
     @Problems("sheet-closed: the meeting has no paper")
     public Response sheet(
             @PathParam("id") UUID meetingId, @PathParam("proposalId") UUID proposalId) {
-        return after(
-                access.officerOrAdmin(meetingId),
+        return runAndRespond(
+                access.requireOfficerOrAdmin(meetingId),
                 proposalId,
                 (box, _) -> {
                     sheets.admitInvitees(box);
@@ -83,8 +83,8 @@ public class SheetResource {
             @PathParam("id") UUID meetingId,
             @PathParam("proposalId") UUID proposalId,
             @NotNull @Valid SheetRequest request) {
-        return after(
-                access.officer(meetingId),
+        return runAndRespond(
+                access.requireOfficer(meetingId),
                 proposalId,
                 (box, floor) -> {
                     sheets.admitInvitees(box);
@@ -106,8 +106,8 @@ public class SheetResource {
             @PathParam("id") UUID meetingId,
             @PathParam("proposalId") UUID proposalId,
             @NotNull @Valid SheetRequest.SheetVersion seen) {
-        return after(
-                access.officer(meetingId),
+        return runAndRespond(
+                access.requireOfficer(meetingId),
                 proposalId,
                 (box, floor) -> steps.handOver(box, floor, access.userId(), seen.version()));
     }
@@ -132,8 +132,8 @@ public class SheetResource {
             @PathParam("id") UUID meetingId,
             @PathParam("proposalId") UUID proposalId,
             @NotNull @Valid SheetRequest.SheetVersion seen) {
-        return after(
-                access.officer(meetingId),
+        return runAndRespond(
+                access.requireOfficer(meetingId),
                 proposalId,
                 (box, floor) -> steps.confirm(box, floor, access.userId(), seen.version()));
     }
@@ -150,14 +150,14 @@ public class SheetResource {
     @Problems({"sheet-not-empty", "sheet-not-due", "sheet-closed"})
     public Response waive(
             @PathParam("id") UUID meetingId, @PathParam("proposalId") UUID proposalId) {
-        return after(
-                access.leader(meetingId),
+        return runAndRespond(
+                access.requireLeader(meetingId),
                 proposalId,
                 (box, floor) -> steps.waive(box, floor, access.userId()));
     }
 
     /** Runs a step, and responds with its error or with the updated sheet. */
-    private Response after(
+    private Response runAndRespond(
             FloorState floor,
             UUID proposalId,
             BiFunction<Box, FloorState, Optional<Problem>> step) {

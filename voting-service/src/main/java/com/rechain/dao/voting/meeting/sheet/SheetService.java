@@ -84,7 +84,7 @@ class SheetService {
                 .or(() -> SheetRefusals.unlessSeen(facts.sheet(), request.version()))
                 .or(() ->
                         SheetRefusals.of(
-                                errors.isEmpty() ? facts.check().ofDraft(lines, urn) : errors))
+                                errors.isEmpty() ? facts.check().draftErrors(lines, urn) : errors))
                 .or(() ->
                         primary.transact(
                                 connection -> store(connection, box.proposalId(), edited, edit)));

@@ -37,7 +37,7 @@ class FloorEvents {
         return reads.progress(meetingId);
     }
 
-    Reading count(FloorProgress progress) {
+    Reading readWithCounts(FloorProgress progress) {
         FloorView view = reads.view(progress);
         return new Reading(
                 progress,

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * #follow}; any thread may call the other methods.
  */
 final class FloorFeed {
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(50);
+    private static final Duration MIN_READ_INTERVAL = Duration.ofMillis(50);
 
     private final UUID meetingId;
     private final FloorEvents events;
@@ -42,7 +42,7 @@ final class FloorFeed {
     }
 
     /** Wakes the feed if the tag belongs to its meeting or one of its votes. Never blocks. */
-    void changed(String tag) {
+    void onChanged(String tag) {
         if (tags.contains(tag)) {
             announced.release();
         }
@@ -56,7 +56,7 @@ final class FloorFeed {
 
     private synchronized FloorEvents.Reading first() {
         FloorEvents.Reading known = newest;
-        return known == null ? send(look()) : known;
+        return known == null ? send(readProgress()) : known;
     }
 
     /** Sends a new viewer the latest event, if it is newer than the viewer's first. */
@@ -69,26 +69,26 @@ final class FloorFeed {
 
     /**
      * Waits at most half a second for a change, and sends it if it is due.
-     * @param hearsAll whether this instance receives every change notification; if not, it polls
+     * @param receivesAllChanges whether this instance receives every change notification; if not, it polls
      */
-    void follow(boolean hearsAll) throws InterruptedException {
+    void follow(boolean receivesAllChanges) throws InterruptedException {
         FloorProgress shown = newest().progress();
         long due = Math.min(pace.untilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
         long poll = FloorPace.POLL.toNanos();
         boolean mayHaveChanged =
-                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS) || !hearsAll;
+                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS) || !receivesAllChanges;
         if (mayHaveChanged || due <= poll) {
             mayHaveChanged |= announced.drainPermits() > 0;
-            FloorProgress progress = look();
-            pace.opening(System.nanoTime(), progress.isOpening());
-            if (pace.counts(System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
+            FloorProgress progress = readProgress();
+            pace.setOpening(System.nanoTime(), progress.isOpening());
+            if (pace.tryStartUpdate(System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
                 send(progress);
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(MIN_READ_INTERVAL);
         }
     }
 
-    private FloorProgress look() {
+    private FloorProgress readProgress() {
         FloorProgress progress = events.progress(meetingId);
         Set<String> current =
                 Stream.concat(
@@ -105,7 +105,7 @@ final class FloorFeed {
 
     private FloorEvents.Reading send(FloorProgress progress) {
         FloorEvents.Reading before = newest;
-        FloorEvents.Reading reading = events.count(progress);
+        FloorEvents.Reading reading = events.readWithCounts(progress);
         newest = reading;
         if (before == null || !before.id().equals(reading.id())) {
             StreamEvent event = events.encode(reading);

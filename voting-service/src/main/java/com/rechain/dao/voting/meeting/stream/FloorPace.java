@@ -13,7 +13,7 @@ final class FloorPace {
     private final long pause;
     private final long refresh;
     private long countedAt;
-    private boolean hasNews;
+    private boolean hasPendingChange;
     private boolean isOpening;
 
     FloorPace(Duration pause, Duration refresh, long now) {
@@ -26,12 +26,12 @@ final class FloorPace {
      * Whether to read the counts and send an event now. If so, restarts the pause.
      * @param mayHaveChanged whether a change was announced, or may have been missed
      */
-    boolean counts(long now, boolean hasMoved, boolean mayHaveChanged) {
-        hasNews |= mayHaveChanged;
+    boolean tryStartUpdate(long now, boolean hasMoved, boolean mayHaveChanged) {
+        hasPendingChange |= mayHaveChanged;
         if ((isOpening || !hasMoved) && untilCounts(now) > 0) {
             return false;
         }
-        hasNews = false;
+        hasPendingChange = false;
         countedAt = now;
         return true;
     }
@@ -40,9 +40,9 @@ final class FloorPace {
      * Suppresses events for one pause while a vote is opening, because sending each step to all
      * clients would delay the ballot form.
      */
-    void opening(long now, boolean isUnderWay) {
+    void setOpening(long now, boolean isUnderWay) {
         if (isUnderWay && !isOpening) {
-            hasNews = true;
+            hasPendingChange = true;
             countedAt = now;
         }
         isOpening = isUnderWay;
@@ -50,6 +50,6 @@ final class FloorPace {
 
     /** The nanoseconds until counts are due. */
     long untilCounts(long now) {
-        return (hasNews ? pause : refresh) - (now - countedAt);
+        return (hasPendingChange ? pause : refresh) - (now - countedAt);
     }
 }

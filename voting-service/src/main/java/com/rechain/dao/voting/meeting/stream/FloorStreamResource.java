@@ -63,7 +63,7 @@ public class FloorStreamResource {
     @Problems("too-many-requests: you have too many streams open")
     @Problems("unavailable: there are too many streams; try again after Retry-After")
     public Response stream(@PathParam("id") UUID meetingId, @Context RoutingContext request) {
-        FloorEvents.Reading first = floors.newest(access.reader(meetingId).id());
+        FloorEvents.Reading first = floors.newest(access.requireReader(meetingId).id());
         return streams.respond(
                 floors.after(first), request, caller.find(), events.encode(first), "");
     }

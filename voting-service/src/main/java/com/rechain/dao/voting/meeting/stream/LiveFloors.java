@@ -65,7 +65,7 @@ class LiveFloors {
     }
 
     void start(@Observes StartupEvent event, CacheRegistry caches) {
-        caches.observe((tag, _) -> feeds.values().forEach(feed -> feed.changed(tag)));
+        caches.observe((tag, _) -> feeds.values().forEach(feed -> feed.onChanged(tag)));
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -117,14 +117,14 @@ class LiveFloors {
                     meetingId,
                     feed,
                     () -> feed.follow(announcements.lease().completeSince() != Long.MAX_VALUE));
-            repeat(meetingId, feed, () -> guard(meetingId, feed));
+            repeat(meetingId, feed, () -> checkViewers(meetingId, feed));
         }
         return feed;
     }
 
-    private void guard(UUID meetingId, FloorFeed feed) throws InterruptedException {
+    private void checkViewers(UUID meetingId, FloorFeed feed) throws InterruptedException {
         // Keeps the schedulers from slowing down to their idle rate.
-        activity.note();
+        activity.recordUse();
         Thread.sleep(config.refresh());
         if (feeds.computeIfPresent(
                         meetingId, (_, known) -> known.viewers().isEmpty() ? null : known)
@@ -162,7 +162,7 @@ class LiveFloors {
                         } catch (RuntimeException e) {
                             RetryLog.failedTo("update the streams of meeting " + meetingId, LOG, e);
                             LockSupport.parkNanos(config.pause().toNanos());
-                            feed.changed(Floors.tag(meetingId));
+                            feed.onChanged(Floors.tag(meetingId));
                         }
                     }
                 });

@@ -116,7 +116,7 @@ class AttendanceAuthorization implements BallotAuthorization {
     /** A retry of a stored ballot still gets its receipt after the voter has left. */
     private boolean isStored(SubmittedBallot cast) {
         return ballots.mine(cast.box(), cast.voterId())
-                .filter(stored -> stored.current().says(cast))
+                .filter(stored -> stored.current().hasSameContentAs(cast))
                 .isPresent();
     }
 

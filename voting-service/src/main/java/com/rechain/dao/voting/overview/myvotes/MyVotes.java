@@ -83,7 +83,7 @@ public class MyVotes {
         Page<Cast> page =
                 Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()));
         Map<UUID, String> missing =
-                titles.find(
+                titles.fetchAndStore(
                         page.items().stream()
                                 .filter(cast -> cast.title() == null)
                                 .map(Cast::proposalId)

@@ -76,8 +76,8 @@ class OpenVotes {
     List<OpenVote> pending(
             UUID voterId, List<JoinedSpace> joined, @Nullable String cursor, int limit) {
         OpenVoteRows.Position after = OpenVoteRows.Position.after(cursor, clock.instant());
-        Set<UUID> spaceIds = withFormer(voterId, joined);
-        return admitted(
+        Set<UUID> spaceIds = joinedAndFormerSpaces(voterId, joined);
+        return readAndAdmit(
                 voterId,
                 joined,
                 connection -> OpenVoteRows.pending(connection, voterId, spaceIds, after, limit),
@@ -87,7 +87,7 @@ class OpenVotes {
     /** See {@link OpenVoteRows#all}. */
     List<OpenVote> all(UUID voterId, List<JoinedSpace> joined, Set<UUID> spaceIds, int limit) {
         OpenVoteRows.Position first = OpenVoteRows.Position.after(null, clock.instant());
-        return admitted(
+        return readAndAdmit(
                 voterId,
                 joined,
                 connection -> OpenVoteRows.all(connection, voterId, spaceIds, first, limit),
@@ -96,9 +96,9 @@ class OpenVotes {
 
     /** See {@link OverviewRows}. Includes spaces that the person has left. */
     OverviewRows overview(UUID voterId, List<JoinedSpace> joined) {
-        Set<UUID> spaceIds = withFormer(voterId, joined);
+        Set<UUID> spaceIds = joinedAndFormerSpaces(voterId, joined);
         Instant now = clock.instant();
-        return admitted(
+        return readAndAdmit(
                 voterId,
                 joined,
                 connection -> OverviewRows.read(connection, voterId, spaceIds, now),
@@ -106,19 +106,19 @@ class OpenVotes {
     }
 
     /** The ids of the joined spaces, and of all spaces in which the person has been a voter. */
-    private Set<UUID> withFormer(UUID voterId, List<JoinedSpace> joined) {
+    private Set<UUID> joinedAndFormerSpaces(UUID voterId, List<JoinedSpace> joined) {
         // Bypass the cache for a wallet: it gains votes without any change of membership.
         boolean isWallet = voterId.version() == WALLET_ID_VERSION;
         Set<UUID> spaceIds =
                 new HashSet<>(
-                        !isWallet && changes.areKnown() && !joined.isEmpty()
+                        !isWallet && changes.isCacheUsable() && !joined.isEmpty()
                                 ? votedIn.get(voterId).orElseThrow()
                                 : reads.read(connection -> VoterSpaces.of(connection, voterId)));
         joined.forEach(space -> spaceIds.add(space.spaceId()));
         return spaceIds;
     }
 
-    private <T> T admitted(
+    private <T> T readAndAdmit(
             UUID voterId,
             List<JoinedSpace> joined,
             SqlFunction<Connection, T> query,

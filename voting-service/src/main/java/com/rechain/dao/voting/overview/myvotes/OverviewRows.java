@@ -22,7 +22,7 @@ import java.util.UUID;
 /**
  * Reads a person's open votes and newest ballots for the start page, in one statement. The open
  * votes are sorted here rather than in SQL.
- * @param open the votes without a ballot, by their end; incomplete if {@link #isCut}
+ * @param open the votes without a ballot, by their end; incomplete if {@link #isTruncated}
  * @param cast the newest ballots, one more than the page size
  */
 record OverviewRows(List<OpenVote> open, List<Cast> cast) {
@@ -89,7 +89,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
         return new OverviewRows(open, cast);
     }
 
-    boolean isCut() {
+    boolean isTruncated() {
         return open.size() == MAX_OPEN;
     }
 

@@ -74,7 +74,7 @@ public class PendingVotes {
 
     private List<PendingVote> titled(List<PendingVote> votes) {
         Map<UUID, String> missing =
-                titles.find(
+                titles.fetchAndStore(
                         votes.stream()
                                 .filter(vote -> vote.title() == null)
                                 .map(PendingVote::proposalId)

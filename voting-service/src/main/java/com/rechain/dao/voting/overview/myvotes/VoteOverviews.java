@@ -50,7 +50,7 @@ class VoteOverviews {
         List<OpenVote> all = rows.open();
         List<OpenVote> votable = all.stream().filter(OpenVote::canVote).toList();
         // If there are too many open votes, query each list separately for those that end first.
-        boolean isCrowded = rows.isCut();
+        boolean isCrowded = rows.isTruncated();
         Page<PendingVote> waiting =
                 pending.page(
                         userId,

@@ -98,7 +98,7 @@ class CastBallots implements PersonalData {
         entry.value(
                 "title",
                 vote.title() == null
-                        ? titles.find(List.of(proposalId)).get(proposalId)
+                        ? titles.fetchAndStore(List.of(proposalId)).get(proposalId)
                         : vote.title());
         entry.value("state", vote.status().nameAt(clock.instant()));
         entry.value("endsAt", vote.status().endsAt());

@@ -98,7 +98,7 @@ class VoterBallotReads {
                                         last.position().firstCastAt(),
                                         last.position().proposalId()));
         Map<UUID, String> found =
-                titles.find(
+                titles.fetchAndStore(
                         page.items().stream()
                                 .filter(cast -> cast.title() == null)
                                 .map(cast -> cast.box().proposalId())

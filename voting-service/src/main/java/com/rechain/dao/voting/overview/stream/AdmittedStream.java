@@ -18,12 +18,12 @@ public final class AdmittedStream {
     private final StreamSubscriber viewer;
     private final StreamEvent first;
     private final LiveVotes votes;
-    private final Runnable place;
+    private final Runnable releaseSlot;
     private final AtomicBoolean over = new AtomicBoolean();
 
     /**
      * @param first the newest event of the topic
-     * @param place releases the stream's slot in {@link StreamLimits}
+     * @param releaseSlot releases the stream's slot in {@link StreamLimits}
      */
     AdmittedStream(
             StreamTopic topic,
@@ -31,13 +31,13 @@ public final class AdmittedStream {
             StreamSubscriber viewer,
             StreamEvent first,
             LiveVotes votes,
-            Runnable place) {
+            Runnable releaseSlot) {
         this.topic = topic;
         this.response = response;
         this.viewer = viewer;
         this.first = first;
         this.votes = votes;
-        this.place = place;
+        this.releaseSlot = releaseSlot;
     }
 
     /** Arranges for the stream to end when the response to {@code request} ends. */
@@ -58,7 +58,7 @@ public final class AdmittedStream {
     private void end() {
         if (over.compareAndSet(false, true)) {
             votes.leave(topic, viewer);
-            place.run();
+            releaseSlot.run();
         }
     }
 }

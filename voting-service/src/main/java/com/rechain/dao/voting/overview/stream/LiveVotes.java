@@ -40,9 +40,9 @@ public class LiveVotes {
     private static final int READERS = 2;
 
     /** The range of the random reconnect delay that clients get at shutdown. */
-    private static final long SOONEST_MILLIS = 500;
+    private static final long MIN_RECONNECT_MILLIS = 500;
 
-    private static final long LATEST_MILLIS = 5_000;
+    private static final long MAX_RECONNECT_MILLIS = 5_000;
 
     private final Map<String, VoteFeed> feeds = new ConcurrentHashMap<>();
     private final OpenStreams streams = new OpenStreams();
@@ -77,15 +77,15 @@ public class LiveVotes {
 
     void start(@Observes StartupEvent event) {
         metrics.watch(streams);
-        caches.observe(this::changed);
-        every(LOOK_EVERY_MILLIS, this::look);
+        caches.observe(this::onChanged);
+        every(LOOK_EVERY_MILLIS, this::poll);
         every(config.heartbeat().toMillis() / OpenStreams.PARTS, streams::beatNext);
     }
 
     /** Ends all streams, because the shutdown waits for running requests. */
     void endStreams(@Observes @Priority(0) ShutdownDelayInitiatedEvent event) {
         stopping = true;
-        streams.each(LiveVotes::sendAway);
+        streams.each(LiveVotes::disconnect);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -107,7 +107,7 @@ public class LiveVotes {
         streams.add(viewer);
         topic.join(viewer);
         if (stopping) {
-            sendAway(viewer);
+            disconnect(viewer);
         }
     }
 
@@ -141,18 +141,18 @@ public class LiveVotes {
         };
     }
 
-    private void changed(String tag, long version) {
+    private void onChanged(String tag, long version) {
         VoteFeed feed = feeds.get(tag);
         if (feed != null) {
-            feed.pace().changed(version);
+            feed.pace().recordChange(version);
         }
     }
 
-    private void look() {
+    private void poll() {
         if (!feeds.isEmpty()) {
             // Keep the schedulers at full rate, because viewers are waiting for their vote to
             // close.
-            activity.note();
+            activity.recordUse();
         }
         long now = System.nanoTime();
         List<VoteFeed> due = new ArrayList<>();
@@ -160,7 +160,7 @@ public class LiveVotes {
             if (feed.isAbandoned(now)) {
                 feeds.computeIfPresent(
                         key(feed.box()), (_, known) -> known.isAbandoned(now) ? null : known);
-            } else if (feed.pace().begins(now)) {
+            } else if (feed.pace().tryBeginRead(now)) {
                 due.add(feed);
             }
         }
@@ -185,9 +185,9 @@ public class LiveVotes {
             StreamEvent event = feed.undelivered();
             if (event != null) {
                 delivery.deliver(feed, event);
-                feed.delivered(event);
+                feed.markDelivered(event);
                 if (commit != 0) {
-                    metrics.shown(commit);
+                    metrics.recordDelay(commit);
                 }
             }
         } catch (RuntimeException e) {
@@ -205,10 +205,10 @@ public class LiveVotes {
         return VoteChanges.tag(box.proposalId());
     }
 
-    private static void sendAway(StreamSubscriber viewer) {
+    private static void disconnect(StreamSubscriber viewer) {
         viewer.end(
                 Duration.ofMillis(
-                        ThreadLocalRandom.current().nextLong(SOONEST_MILLIS, LATEST_MILLIS)));
+                        ThreadLocalRandom.current().nextLong(MIN_RECONNECT_MILLIS, MAX_RECONNECT_MILLIS)));
     }
 
     private void every(long millis, Runnable work) {

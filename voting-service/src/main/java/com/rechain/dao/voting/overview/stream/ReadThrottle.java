@@ -29,7 +29,7 @@ final class ReadThrottle {
     }
 
     /** Notes an announced change. Does nothing if the latest read includes it. */
-    synchronized void changed(long commit) {
+    synchronized void recordChange(long commit) {
         if (commit > included) {
             newest = Math.max(newest, commit);
             oldest = oldest == 0 ? commit : Math.min(oldest, commit);
@@ -38,11 +38,11 @@ final class ReadThrottle {
 
     /**
      * Starts a read if one is due at this {@link System#nanoTime}. If it returns true, call {@link
-     * #ended} or {@link #failed} afterwards.
+     * #endRead} or {@link #failRead} afterwards.
      */
-    synchronized boolean begins(long now) {
-        long least = oldest == 0 ? refresh : pause;
-        if (reading || (began && now - beganAt < least)) {
+    synchronized boolean tryBeginRead(long now) {
+        long minInterval = oldest == 0 ? refresh : pause;
+        if (reading || (began && now - beganAt < minInterval)) {
             return false;
         }
         began = true;
@@ -55,7 +55,7 @@ final class ReadThrottle {
      * Notes that a read has ended and includes every commit up to {@code version}. Returns the
      * first announced commit that no read has included before; 0 if there is none.
      */
-    synchronized long ended(long version) {
+    synchronized long endRead(long version) {
         reading = false;
         included = Math.max(included, version);
         long shown = oldest <= included ? oldest : 0;
@@ -66,7 +66,7 @@ final class ReadThrottle {
     }
 
     /** Records that a read has failed. The next one follows at the usual interval. */
-    synchronized void failed() {
+    synchronized void failRead() {
         reading = false;
     }
 

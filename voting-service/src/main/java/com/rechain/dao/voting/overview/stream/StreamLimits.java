@@ -47,7 +47,7 @@ final class StreamLimits {
             open.decrementAndGet();
             return Admission.INSTANCE_FULL;
         }
-        if (byHolder.merge(holder, 1, Integer::sum) > most(holder)) {
+        if (byHolder.merge(holder, 1, Integer::sum) > maxStreams(holder)) {
             close(holder);
             return Admission.CALLER_FULL;
         }
@@ -59,7 +59,7 @@ final class StreamLimits {
         byHolder.computeIfPresent(holder, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    private int most(Holder holder) {
+    private int maxStreams(Holder holder) {
         return switch (holder) {
             case Holder.Account _ -> config.maxPerAccount();
             case Holder.Network _ -> config.maxPerAddress();

@@ -41,17 +41,17 @@ public class StreamMetrics {
     }
 
     /** Counts an event that is sent to one client. */
-    void sent() {
+    void recordSent() {
         events.increment();
     }
 
     /** Records the delay from a commit, in microseconds, to its delivery to all viewers. */
-    void shown(long commit) {
+    void recordDelay(long commit) {
         long micros = Micros.of(clock.instant()) - commit;
         delay.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
     }
 
-    void refused(Admission reason) {
+    void recordRefusal(Admission reason) {
         Counter counter = refusals.get(reason);
         if (counter != null) {
             counter.increment();

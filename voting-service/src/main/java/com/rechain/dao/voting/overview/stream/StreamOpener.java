@@ -51,20 +51,20 @@ public class StreamOpener {
 
     /**
      * @param first the newest event of the topic
-     * @param shown the id of the last event that the client has; empty if it has none
+     * @param lastEventId the id of the last event that the client has; empty if it has none
      */
     public Response respond(
             StreamTopic topic,
             RoutingContext request,
             Optional<Caller> caller,
             StreamEvent first,
-            String shown) {
+            String lastEventId) {
         if (first.isLast()) {
-            return first.id().equals(shown)
+            return first.id().equals(lastEventId)
                     ? uncached(Response.noContent())
                     : events(first.bytes().getBytes());
         }
-        return switch (open(topic, request, caller, first, shown)) {
+        return switch (open(topic, request, caller, first, lastEventId)) {
             case Opening.Opened(AdmittedStream stream) -> events(stream);
             case Opening.Refused(Problem problem) -> ProblemResponses.of(problem);
         };
@@ -86,14 +86,14 @@ public class StreamOpener {
             RoutingContext request,
             Optional<Caller> caller,
             StreamEvent first,
-            String shown) {
+            String lastEventId) {
         if (votes.isStopping()) {
             return new Opening.Refused(full());
         }
         Holder holder = Holder.of(caller, address(request.request()));
         Admission admission = limits.open(holder);
         if (admission != Admission.ADMITTED) {
-            metrics.refused(admission);
+            metrics.recordRefusal(admission);
         }
         return switch (admission) {
             case ADMITTED -> {
@@ -103,8 +103,8 @@ public class StreamOpener {
                                 new HttpStreamOutput(request.response()),
                                 task -> loop.runOnContext(_ -> task.run()),
                                 caller,
-                                shown,
-                                metrics::sent);
+                                lastEventId,
+                                metrics::recordSent);
                 AdmittedStream stream =
                         new AdmittedStream(
                                 topic,

@@ -68,13 +68,13 @@ final class VoteFeed {
         if (known != null) {
             return known;
         }
-        pace.begins(System.nanoTime());
+        pace.tryBeginRead(System.nanoTime());
         read(source);
         return newest(source);
     }
 
     /**
-     * Reads the tally, after {@link ReadThrottle#begins} has allowed it. Returns the earliest
+     * Reads the tally, after {@link ReadThrottle#tryBeginRead} has allowed it. Returns the earliest
      * announced commit that this read is the first to include; 0 if there is none.
      */
     synchronized long read(Source source) {
@@ -84,9 +84,9 @@ final class VoteFeed {
             if (known == null || !known.id().equals(read.id())) {
                 newest = read;
             }
-            return pace.ended(read.version());
+            return pace.endRead(read.version());
         } catch (RuntimeException e) {
-            pace.failed();
+            pace.failRead();
             throw e;
         }
     }
@@ -97,7 +97,7 @@ final class VoteFeed {
         return known == null || known.number() == delivered ? null : known;
     }
 
-    void delivered(StreamEvent event) {
+    void markDelivered(StreamEvent event) {
         delivered = event.number();
     }
 }

@@ -87,7 +87,7 @@ public class VoteSummaryResource {
         return memory.answer(() -> answer(wanted, known));
     }
 
-    private Response answer(List<UUID> ids, @Nullable String known) {
+    private Response answer(List<UUID> ids, @Nullable String ifNoneMatch) {
         Optional<UUID> userId = caller.userId();
         VoteSummaries.Found found = summaries.find(ids, userId, !parts.isAsked());
         if (parts.isAsked() && found.spaceIds().size() == 1) {
@@ -104,14 +104,14 @@ public class VoteSummaryResource {
                         Etags.of(body),
                         body);
         if (found.spaceIds().stream().anyMatch(visibility::isPrivate)) {
-            return responses.uncached(answer, known).build();
+            return responses.uncached(answer, ifNoneMatch).build();
         }
         // An empty response has no cache tags, so a shared cache could not purge it.
         if (userId.isPresent() || found.items().isEmpty()) {
-            return responses.personal(answer, known).build();
+            return responses.personal(answer, ifNoneMatch).build();
         }
         List<String> tags = found.spaceIds().stream().map(SpaceVisibility::tag).toList();
-        return responses.shared(answer.compressed(), known, tags).build();
+        return responses.shared(answer.compressed(), ifNoneMatch, tags).build();
     }
 
     private static List<UUID> parse(List<String> ids) {

@@ -29,11 +29,11 @@ final class FalseProofLimit {
         checks = new TokenBucket(BURST, REFILL, clock.read());
     }
 
-    void note(UUID voterId) {
+    void recordFalseProof(UUID voterId) {
         senders.put(voterId, true);
     }
 
-    boolean admits(UUID voterId) {
+    boolean tryAdmit(UUID voterId) {
         return senders.getIfPresent(voterId) == null || checks.tryAcquire(clock.read());
     }
 }

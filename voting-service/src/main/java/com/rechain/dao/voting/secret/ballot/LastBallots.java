@@ -63,7 +63,7 @@ class LastBallots {
     void hold() {
         waiting.forEach((proposalId, ballots) -> {
             // Keep the scheduler at full rate; an idle instance would skip runs.
-            activity.note();
+            activity.recordUse();
             Instant now = clock.instant();
             if (now.plus(AHEAD).isAfter(ballots.endsAt())) {
                 hold(proposalId, now.plus(HOLD));

@@ -48,10 +48,10 @@ class ProofPool {
     }
 
     /**
-     * Reserves a slot; returns false if none is free. Release it with {@link #leave}. Never blocks.
+     * Reserves a slot; returns false if none is free. Release it with {@link #release}. Never blocks.
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */
-    boolean enter(UUID voterId, int answers, boolean isLastChance) {
+    boolean tryReserve(UUID voterId, int answers, boolean isLastChance) {
         if (!voters.add(voterId)) {
             return false;
         }
@@ -59,12 +59,12 @@ class ProofPool {
                 waiting.addAndGet(answers)
                         <= (isLastChance ? Math.max(backlog, LAST_MINUTE_BACKLOG) : backlog);
         if (!hasRoom) {
-            leave(voterId, answers);
+            release(voterId, answers);
         }
         return hasRoom;
     }
 
-    void leave(UUID voterId, int answers) {
+    void release(UUID voterId, int answers) {
         waiting.addAndGet(-answers);
         voters.remove(voterId);
     }

@@ -42,7 +42,7 @@ public class SecretBallotCheck {
     private final PrimaryFirstReads reads;
     private final ExecutorService virtualThreads;
     private final MeterRegistry metrics;
-    private final LastBallots last;
+    private final LastBallots lastBallots;
 
     SecretBallotCheck(
             ProofPool pool,
@@ -51,8 +51,8 @@ public class SecretBallotCheck {
             PrimaryFirstReads reads,
             @VirtualThreads ExecutorService virtualThreads,
             MeterRegistry metrics,
-            LastBallots last) {
-        this.last = last;
+            LastBallots lastBallots) {
+        this.lastBallots = lastBallots;
         this.pool = pool;
         this.credentials = credentials;
         this.boxes = boxes;
@@ -84,12 +84,12 @@ public class SecretBallotCheck {
                 !cast.receivedAt().plus(CheckerPace.LAST_MINUTE).isBefore(earliestEnd);
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
-                falseProofs.admits(cast.voterId())
-                                && pool.enter(cast.voterId(), answers, isLastChance)
+                falseProofs.tryAdmit(cast.voterId())
+                                && pool.tryReserve(cast.voterId(), answers, isLastChance)
                         ? CompletableFuture.supplyAsync(() -> examine(cast, text), virtualThreads)
-                                .whenComplete((_, _) -> pool.leave(cast.voterId(), answers))
+                                .whenComplete((_, _) -> pool.release(cast.voterId(), answers))
                         : CompletableFuture.completedFuture(new CheckOutcome.Busy());
-        return outcome.thenApply(this::counted);
+        return outcome.thenApply(this::recordOutcome);
     }
 
     private CheckOutcome examine(SubmittedBallot cast, String text) {
@@ -125,7 +125,7 @@ public class SecretBallotCheck {
         return credentials
                 .publicOf(cast.box(), cast.voterId())
                 .map(own ->
-                        last.whileChecking(
+                        lastBallots.whileChecking(
                                 proposalId,
                                 earliestEnd,
                                 () ->
@@ -145,12 +145,12 @@ public class SecretBallotCheck {
             EncryptedBallot.check(election, text);
             return new CheckOutcome.Valid();
         } catch (BrokenException e) {
-            falseProofs.note(voterId);
+            falseProofs.recordFalseProof(voterId);
             return invalid("proof", "The encrypted ballot is not valid: " + e.getMessage() + ".");
         }
     }
 
-    private CheckOutcome counted(CheckOutcome outcome) {
+    private CheckOutcome recordOutcome(CheckOutcome outcome) {
         counter(outcome.getClass()).increment();
         return outcome;
     }

@@ -72,7 +72,7 @@ public class SecretVoteResource {
     @Problems(
             "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     public Response view(@PathParam("id") UUID proposalId) {
-        return with(proposalId, vote -> uncached(vote.view()));
+        return withSecretVote(proposalId, vote -> uncached(vote.view()));
     }
 
     @GET
@@ -111,7 +111,7 @@ public class SecretVoteResource {
         return asTrustee(
                 proposalId,
                 (vote, trustee) ->
-                        votes.open(vote, trustee, request.decryption())
+                        votes.submitDecryption(vote, trustee, request.decryption())
                                 .map(ProblemResponses::of)
                                 .orElseGet(() -> Response.noContent().build()));
     }
@@ -134,12 +134,12 @@ public class SecretVoteResource {
             @NotNull @Valid TrusteeReminders.ReminderRequest request) {
         UUID by = caller.require().userId();
         UUID userId = request.userId();
-        return with(
+        return withSecretVote(
                 proposalId,
                 vote ->
                         vote.group()
                                 .map(group ->
-                                        reminders.ofResult(
+                                        reminders.remindOfResult(
                                                 group, by, userId, proposalId, vote.awaits(userId)))
                                 .orElse(
                                         Optional.of(
@@ -151,7 +151,7 @@ public class SecretVoteResource {
 
     private Response asTrustee(
             UUID proposalId, BiFunction<SecretVotes.Found, TrusteeGroup.Trustee, Response> answer) {
-        return with(
+        return withSecretVote(
                 proposalId,
                 vote ->
                         vote.trustee(caller.require().userId())
@@ -162,7 +162,7 @@ public class SecretVoteResource {
                                                         "Only the trustees of this vote may do this."))));
     }
 
-    private Response with(UUID proposalId, Function<SecretVotes.Found, Response> answer) {
+    private Response withSecretVote(UUID proposalId, Function<SecretVotes.Found, Response> answer) {
         return boxes.find(proposalId, caller.userId())
                 .map(box ->
                         votes.find(box)

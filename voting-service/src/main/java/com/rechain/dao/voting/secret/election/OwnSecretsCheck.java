@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 class OwnSecretsCheck implements ProductionCheck {
-    private static final int SHORTEST = 24;
+    private static final int MIN_LENGTH = 24;
 
     private final PublicLogConfig log;
     private final SecretBallotConfig ballots;
@@ -44,7 +44,7 @@ class OwnSecretsCheck implements ProductionCheck {
                                     + power
                                     + ". See docs/runbooks/public-log.md#own-secrets"));
         }
-        return secret.filter(text -> text.length() < SHORTEST)
-                .map(_ -> Finding.stop(name + " must have at least " + SHORTEST + " characters"));
+        return secret.filter(text -> text.length() < MIN_LENGTH)
+                .map(_ -> Finding.stop(name + " must have at least " + MIN_LENGTH + " characters"));
     }
 }

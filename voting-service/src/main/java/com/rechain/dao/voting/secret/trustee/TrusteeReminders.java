@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /** Sends reminders to trustees. Each method returns an error if it is refused. */
 @ApplicationScoped
 public class TrusteeReminders {
-    private static final Duration PAUSE = Duration.ofMinutes(10);
+    private static final Duration MIN_INTERVAL = Duration.ofMinutes(10);
 
     private final Primary primary;
     private final Outbox outbox;
@@ -39,7 +39,7 @@ public class TrusteeReminders {
     public record ReminderRequest(@NotNull UUID userId) {}
 
     /** Reminds a trustee who has not yet sent their partial decryption of a vote. */
-    public Optional<Problem> ofResult(
+    public Optional<Problem> remindOfResult(
             TrusteeGroup group, UUID by, UUID userId, UUID proposalId, boolean isAwaited) {
         return remind(
                 group,
@@ -49,7 +49,7 @@ public class TrusteeReminders {
                 isAwaited);
     }
 
-    Optional<Problem> ofCeremony(UUID spaceId, UUID groupId, UUID by, UUID userId) {
+    Optional<Problem> remindOfCeremony(UUID spaceId, UUID groupId, UUID by, UUID userId) {
         TrusteeGroup group =
                 primary.call(connection -> TrusteeRows.find(connection, spaceId, groupId))
                         .orElse(null);
@@ -70,11 +70,11 @@ public class TrusteeReminders {
 
     private Optional<Problem> remind(
             TrusteeGroup group, UUID by, TrusteesNeeded event, boolean isAwaited) {
-        SpaceRole least = group.trustee(by).isPresent() ? SpaceRole.MEMBER : SpaceRole.ADMIN;
-        return roles.refuses(
+        SpaceRole minRole = group.trustee(by).isPresent() ? SpaceRole.MEMBER : SpaceRole.ADMIN;
+        return roles.checkRole(
                         group.spaceId(),
                         by,
-                        least,
+                        minRole,
                         "Only owners, admins and the other trustees remind a trustee.")
                 .or(() ->
                         isAwaited ? send(group, event) : conflict("No one waits for this person."));
@@ -85,7 +85,7 @@ public class TrusteeReminders {
         int seat = group.trustee(event.userIds().getFirst()).orElseThrow().seat();
         Instant now = clock.instant();
         if (!primary.call(
-                connection -> TrusteeRows.remind(connection, group, seat, now, now.minus(PAUSE)))) {
+                connection -> TrusteeRows.markReminded(connection, group, seat, now, now.minus(MIN_INTERVAL)))) {
             return conflict("This trustee was reminded in the last ten minutes.");
         }
         return primary.transact(_ -> {

@@ -103,7 +103,7 @@ public class TrusteeResource {
             operationId = "trustees",
             summary = "The trustees of a space, and how far their ceremony is")
     public Response read(@PathParam("spaceId") UUID spaceId) {
-        return as(SpaceRole.MEMBER, spaceId, _ -> Optional.empty());
+        return runWithRole(SpaceRole.MEMBER, spaceId, _ -> Optional.empty());
     }
 
     @PUT
@@ -119,13 +119,13 @@ public class TrusteeResource {
     @Problems("forbidden: you are no owner or admin")
     public Response name(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid TrusteesRequest request) {
-        return as(
+        return runWithRole(
                 SpaceRole.ADMIN,
                 spaceId,
                 by ->
-                        unfit(spaceId, request)
+                        validate(spaceId, request)
                                 .or(() ->
-                                        trustees.name(
+                                        trustees.appoint(
                                                 spaceId,
                                                 by,
                                                 request.userIds(),
@@ -141,7 +141,7 @@ public class TrusteeResource {
     @Problems("forbidden: you are no owner or admin")
     public Response dismiss(
             @PathParam("spaceId") UUID spaceId, @PathParam("groupId") UUID groupId) {
-        return as(SpaceRole.ADMIN, spaceId, _ -> trustees.dismiss(spaceId, groupId));
+        return runWithRole(SpaceRole.ADMIN, spaceId, _ -> trustees.dismiss(spaceId, groupId));
     }
 
     @PUT
@@ -158,7 +158,7 @@ public class TrusteeResource {
             @PathParam("spaceId") UUID spaceId,
             @PathParam("groupId") UUID groupId,
             @NotNull @Valid CeremonyRequest request) {
-        return as(
+        return runWithRole(
                 SpaceRole.MEMBER,
                 spaceId,
                 userId ->
@@ -180,19 +180,19 @@ public class TrusteeResource {
             @PathParam("spaceId") UUID spaceId,
             @PathParam("groupId") UUID groupId,
             @NotNull @Valid TrusteeReminders.ReminderRequest request) {
-        return as(
+        return runWithRole(
                 SpaceRole.MEMBER,
                 spaceId,
-                by -> reminders.ofCeremony(spaceId, groupId, by, request.userId()));
+                by -> reminders.remindOfCeremony(spaceId, groupId, by, request.userId()));
     }
 
-    private Response as(SpaceRole least, UUID spaceId, Function<UUID, Optional<Problem>> change) {
+    private Response runWithRole(SpaceRole minRole, UUID spaceId, Function<UUID, Optional<Problem>> change) {
         UUID userId = caller.require().userId();
         Optional<Problem> refusal =
-                roles.refuses(
+                roles.checkRole(
                                 spaceId,
                                 userId,
-                                least,
+                                minRole,
                                 "Only owners and admins name and dismiss trustees.")
                         .or(() -> change.apply(userId));
         return refusal.map(ProblemResponses::of)
@@ -215,7 +215,7 @@ public class TrusteeResource {
                 .orElse(null);
     }
 
-    private Optional<Problem> unfit(UUID spaceId, TrusteesRequest request) {
+    private Optional<Problem> validate(UUID spaceId, TrusteesRequest request) {
         List<UUID> ids = request.userIds();
         if (request.threshold() > ids.size()) {
             return malformed("threshold", "of-trustees", "No more can be needed than are named.");

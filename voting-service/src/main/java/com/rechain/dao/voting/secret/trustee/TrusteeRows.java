@@ -66,7 +66,7 @@ public final class TrusteeRows {
         }
     }
 
-    static void send(
+    static void storeMessage(
             Connection connection,
             TrusteeGroup group,
             int seat,
@@ -80,7 +80,7 @@ public final class TrusteeRows {
     }
 
     /** Records a reminder; returns false if the trustee was reminded after {@code since}. */
-    static boolean remind(
+    static boolean markReminded(
             Connection connection, TrusteeGroup group, int seat, Instant now, Instant since)
             throws SQLException {
         return Sql.of(REMIND).with(now, group.spaceId(), group.id(), seat, since).update(connection)

@@ -41,7 +41,7 @@ class TrusteeService {
     /**
      * Starts a key ceremony, replacing an unfinished one. The current trustees stay until it ends.
      */
-    Optional<Problem> name(UUID spaceId, UUID by, List<UUID> userIds, int threshold) {
+    Optional<Problem> appoint(UUID spaceId, UUID by, List<UUID> userIds, int threshold) {
         List<TrusteeGroup.Trustee> trustees =
                 IntStream.range(0, userIds.size())
                         .mapToObj(i ->
@@ -64,7 +64,7 @@ class TrusteeService {
                     .isEmpty()) {
                 TrusteeRows.retire(connection, spaceId, TrusteeGroup.State.FORMING);
                 TrusteeRows.add(connection, group);
-                ask(spaceId, TrusteesNeeded.Task.BEGIN, userIds);
+                notifyTrustees(spaceId, TrusteesNeeded.Task.BEGIN, userIds);
             }
             return Optional.empty();
         });
@@ -96,7 +96,7 @@ class TrusteeService {
             }
             Optional<Problem> refusal = refusal(group, sender, round, message);
             if (refusal.isEmpty()) {
-                TrusteeRows.send(connection, group, sender.seat(), round, message, clock.instant());
+                TrusteeRows.storeMessage(connection, group, sender.seat(), round, message, clock.instant());
                 advance(
                         connection,
                         TrusteeRows.find(connection, spaceId, groupId).orElseThrow(),
@@ -135,7 +135,7 @@ class TrusteeService {
             TrusteeRows.move(connection, group.spaceId(), group.id(), TrusteeGroup.State.READY);
         } else if (group.round().get() != sent) {
             Instant since = clock.instant().minus(AWAY);
-            ask(
+            notifyTrustees(
                     group.spaceId(),
                     TrusteesNeeded.Task.CONTINUE,
                     group.trustees().stream()
@@ -145,7 +145,7 @@ class TrusteeService {
         }
     }
 
-    private void ask(UUID spaceId, TrusteesNeeded.Task task, List<UUID> userIds) {
+    private void notifyTrustees(UUID spaceId, TrusteesNeeded.Task task, List<UUID> userIds) {
         if (!userIds.isEmpty()) {
             outbox.append(
                     TrusteesNeeded.TYPE, spaceId, new TrusteesNeeded(spaceId, task, userIds, null));

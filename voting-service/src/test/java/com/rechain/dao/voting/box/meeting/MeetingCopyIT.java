@@ -36,7 +36,7 @@ class MeetingCopyIT {
                         .with("{\"joining\":\"The password is heron\"}");
         UUID item = hall.motion();
         announce(hall);
-        hall.meeting.changed();
+        hall.meeting.markChanged();
         announce(hall);
 
         assertThat(Hall.logged(primary, hall.meeting.id(), VoteRecord.Kind.NOTICE))
@@ -55,7 +55,7 @@ class MeetingCopyIT {
         Hall hall = new Hall(proposals, users.aSpace(), "HALL");
         announce(hall);
         hall.meeting.json().put("state", "CANCELED");
-        hall.meeting.changed();
+        hall.meeting.markChanged();
         proposals.goAway();
         try {
             announce(hall);

@@ -84,7 +84,7 @@ class BallotExportIT {
     void namesAreInSpreadsheetsAndOnRequestButNotThoseOfClosedAccounts() throws IOException {
         FakeSpace space = users.aSpace();
         VoterClient stays = VoterClient.of(space.aMember(5));
-        users.people().reach(stays.userId(), "en", "Member " + stays.userId());
+        users.people().addContact(stays.userId(), "en", "Member " + stays.userId());
         VoterClient closes = VoterClient.of(space.aMember(5));
         Proposal proposal = votes.open(Proposal.running(space.id()));
         stays.cast(proposal, 1).then().statusCode(201);

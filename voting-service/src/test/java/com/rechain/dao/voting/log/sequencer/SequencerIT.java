@@ -117,7 +117,7 @@ class SequencerIT {
         update(
                 "UPDATE log_head SET leader = ?, lease_until = '2999-01-01' WHERE lane = 0",
                 Ids.next());
-        boolean taken = primary.call(connection -> LogHeadRows.lead(connection, Ids.next()));
+        boolean taken = primary.call(connection -> LogHeadRows.takeLease(connection, Ids.next()));
         List<LogEntry> entries = PublicLog.entries(1);
         queue(entries);
 

@@ -104,7 +104,7 @@ public class FloorAccessIT {
                 .json()
                 .withObjectProperty("officers")
                 .put("chairId", admin.userId().toString());
-        hall.meeting.changed();
+        hall.meeting.markChanged();
         hall.post(hall.chair, "/votes", item).statusCode(403);
         hall.post(admin, "/votes", item).statusCode(200);
     }

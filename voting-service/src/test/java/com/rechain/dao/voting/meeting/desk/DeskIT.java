@@ -198,7 +198,7 @@ class DeskIT {
                         equalTo(ada.userId().toString()),
                         "uncounted.cause",
                         equalTo("HOLDER_NOT_IN"));
-        second.meeting.changed();
+        second.meeting.markChanged();
         second.checkIn(ada);
 
         second.get(gus, "/journal")

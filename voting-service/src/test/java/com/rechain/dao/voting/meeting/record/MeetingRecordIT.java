@@ -237,7 +237,7 @@ class MeetingRecordIT {
                 .withObject("/items/0/votes/0")
                 .put("outcome", "CANCELED")
                 .put("canceledBy", ada.userId().toString());
-        hall.meeting.changed();
+        hall.meeting.markChanged();
     }
 
     private ValidatableResponse ballotsOf(VoterClient member) {

@@ -41,7 +41,7 @@ class SheetCheckTest {
     void everyBadRowIsNamed() {
         assertThat(
                         check(SystemName.BASIC, "{}")
-                                .ofDraft(
+                                .draftErrors(
                                         List.of(
                                                 new Sheet.Line(ada, "1"),
                                                 new Sheet.Line(ada, "2"),
@@ -56,11 +56,11 @@ class SheetCheckTest {
     void onlyADraftMayLackItsRowsOrItsTotals() {
         SheetCheck secret = check(SystemName.BASIC, "{\"secret\":\"belenios-3.3.0\"}");
 
-        assertThat(secret.ofDraft(lines(null, ada), null)).isEmpty();
-        assertThat(secret.ofComplete(lines(null, ada), null))
+        assertThat(secret.draftErrors(lines(null, ada), null)).isEmpty();
+        assertThat(secret.completeErrors(lines(null, ada), null))
                 .extracting(FieldError::rule)
                 .containsExactly("urn-needed");
-        assertThat(secret.ofComplete(List.of(), null))
+        assertThat(secret.completeErrors(List.of(), null))
                 .extracting(FieldError::rule)
                 .containsExactly("rows-missing");
     }
@@ -69,7 +69,7 @@ class SheetCheckTest {
     void rankingsHaveNoUrn() {
         Urn urn = new Urn(Collections.nCopies(3, BigInteger.ZERO), BigInteger.ONE);
 
-        assertThat(check(SystemName.SCHULZE, "{}").ofDraft(lines(null, ada), urn))
+        assertThat(check(SystemName.SCHULZE, "{}").draftErrors(lines(null, ada), urn))
                 .extracting(FieldError::rule)
                 .containsExactly("urn-impossible");
     }
@@ -78,7 +78,7 @@ class SheetCheckTest {
     void theNumberOfRowsIsLimited() {
         assertThat(
                         check(SystemName.BASIC, "{}")
-                                .ofDraft(
+                                .draftErrors(
                                         Collections.nCopies(
                                                 Sheet.MAX_ROWS + 1, new Sheet.Line(ada, "1")),
                                         null))

@@ -74,7 +74,7 @@ class MeetingLogOrderIT {
                 .withObject("/items/0/votes/0")
                 .put("outcome", "CANCELED")
                 .put("canceledBy", moderator.toString());
-        hall.meeting.changed();
+        hall.meeting.markChanged();
 
         Proposal second = hall.open(item);
 
@@ -89,7 +89,7 @@ class MeetingLogOrderIT {
         Proposal vote = hall.open(hall.motion());
         tellers.close(hall, vote);
         hall.meeting.json().withObject("/items/0/votes/0").put("outcome", "CANCELED");
-        hall.meeting.changed();
+        hall.meeting.markChanged();
         hall.post(hall.chair, "/finish", Map.of()).statusCode(503);
 
         cancel(vote, hall.chair.userId());

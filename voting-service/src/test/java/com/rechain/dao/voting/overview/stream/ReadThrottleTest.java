@@ -13,94 +13,94 @@ class ReadThrottleTest {
 
     @Test
     void theFirstReadIsDueAtOnce() {
-        assertThat(pace.begins(0)).isTrue();
+        assertThat(pace.tryBeginRead(0)).isTrue();
     }
 
     @Test
     void changesWithinASecondShareOneRead() {
         readAt(0, 100);
 
-        pace.changed(110);
-        pace.changed(120);
+        pace.recordChange(110);
+        pace.recordChange(120);
 
-        assertThat(pace.begins(SECOND - 1)).isFalse();
-        assertThat(pace.begins(SECOND)).isTrue();
-        assertThat(pace.ended(130)).isEqualTo(110);
-        assertThat(pace.begins(2 * SECOND)).isFalse();
+        assertThat(pace.tryBeginRead(SECOND - 1)).isFalse();
+        assertThat(pace.tryBeginRead(SECOND)).isTrue();
+        assertThat(pace.endRead(130)).isEqualTo(110);
+        assertThat(pace.tryBeginRead(2 * SECOND)).isFalse();
     }
 
     @Test
     void aChangeAfterAQuietTimeIsReadAtOnce() {
         readAt(0, 100);
 
-        pace.changed(110);
+        pace.recordChange(110);
 
-        assertThat(pace.begins(3 * SECOND)).isTrue();
+        assertThat(pace.tryBeginRead(3 * SECOND)).isTrue();
     }
 
     @Test
     void withoutChangesItIsReadNowAndThen() {
         readAt(0, 100);
 
-        assertThat(pace.begins(5 * SECOND - 1)).isFalse();
-        assertThat(pace.begins(5 * SECOND)).isTrue();
-        assertThat(pace.ended(200)).isZero();
+        assertThat(pace.tryBeginRead(5 * SECOND - 1)).isFalse();
+        assertThat(pace.tryBeginRead(5 * SECOND)).isTrue();
+        assertThat(pace.endRead(200)).isZero();
     }
 
     @Test
     void aChangeThatWasReadAlreadyNeedsNoOtherRead() {
         readAt(0, 100);
 
-        pace.changed(100);
+        pace.recordChange(100);
 
-        assertThat(pace.begins(2 * SECOND)).isFalse();
+        assertThat(pace.tryBeginRead(2 * SECOND)).isFalse();
     }
 
     @Test
     void aChangeDuringAReadIsReadNextUnlessTheReadHasIt() {
-        pace.begins(0);
-        pace.changed(90);
-        pace.changed(110);
+        pace.tryBeginRead(0);
+        pace.recordChange(90);
+        pace.recordChange(110);
 
-        assertThat(pace.ended(100)).isEqualTo(90);
+        assertThat(pace.endRead(100)).isEqualTo(90);
 
-        assertThat(pace.begins(SECOND)).isTrue();
-        assertThat(pace.ended(120)).isEqualTo(110);
+        assertThat(pace.tryBeginRead(SECOND)).isTrue();
+        assertThat(pace.endRead(120)).isEqualTo(110);
     }
 
     @Test
     void onlyOneReadRunsAtATime() {
-        pace.begins(0);
-        pace.changed(100);
+        pace.tryBeginRead(0);
+        pace.recordChange(100);
 
-        assertThat(pace.begins(9 * SECOND)).isFalse();
+        assertThat(pace.tryBeginRead(9 * SECOND)).isFalse();
     }
 
     @Test
     void aFailedReadIsRepeatedAfterThePause() {
         readAt(0, 100);
-        pace.changed(110);
-        pace.begins(SECOND);
-        pace.failed();
+        pace.recordChange(110);
+        pace.tryBeginRead(SECOND);
+        pace.failRead();
 
-        assertThat(pace.begins(2 * SECOND - 1)).isFalse();
-        assertThat(pace.begins(2 * SECOND)).isTrue();
-        assertThat(pace.ended(120)).isEqualTo(110);
+        assertThat(pace.tryBeginRead(2 * SECOND - 1)).isFalse();
+        assertThat(pace.tryBeginRead(2 * SECOND)).isTrue();
+        assertThat(pace.endRead(120)).isEqualTo(110);
     }
 
     @Test
     void itRestsWhenNoReadRunsOrHasJustBegun() {
         assertThat(pace.isResting(9 * SECOND)).isFalse();
-        pace.begins(0);
+        pace.tryBeginRead(0);
         assertThat(pace.isResting(9 * SECOND)).isFalse();
-        pace.ended(100);
+        pace.endRead(100);
 
         assertThat(pace.isResting(SECOND - 1)).isFalse();
         assertThat(pace.isResting(SECOND)).isTrue();
     }
 
     private void readAt(long now, long version) {
-        assertThat(pace.begins(now)).isTrue();
-        pace.ended(version);
+        assertThat(pace.tryBeginRead(now)).isTrue();
+        pace.endRead(version);
     }
 }

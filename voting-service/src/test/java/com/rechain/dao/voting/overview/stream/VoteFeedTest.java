@@ -53,7 +53,7 @@ class VoteFeedTest {
     @Test
     void anUnchangedTallyIsNoNewEvent() {
         feed.read((_, _) -> event(1, "a"));
-        feed.delivered(requireNonNull(feed.undelivered()));
+        feed.markDelivered(requireNonNull(feed.undelivered()));
 
         feed.read((_, _) -> event(2, "a"));
         assertThat(feed.undelivered()).isNull();

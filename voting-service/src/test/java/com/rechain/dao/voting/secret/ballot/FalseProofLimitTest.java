@@ -16,8 +16,8 @@ class FalseProofLimitTest {
 
     @Test
     void sendersOfFalseProofsShareFiveChecksASecond() {
-        limit.note(ONE);
-        limit.note(OTHER);
+        limit.recordFalseProof(ONE);
+        limit.recordFalseProof(OTHER);
 
         assertThat(admittedOfAHundred(ONE)).isEqualTo(20);
         assertThat(admittedOfAHundred(OTHER)).isZero();
@@ -27,7 +27,7 @@ class FalseProofLimitTest {
 
     @Test
     void theLimitSparesOthersAndEnds() {
-        limit.note(ONE);
+        limit.recordFalseProof(ONE);
 
         assertThat(admittedOfAHundred(OTHER)).isEqualTo(100);
         now += Duration.ofMinutes(10).toNanos();
@@ -35,6 +35,6 @@ class FalseProofLimitTest {
     }
 
     private long admittedOfAHundred(UUID voter) {
-        return IntStream.range(0, 100).filter(_ -> limit.admits(voter)).count();
+        return IntStream.range(0, 100).filter(_ -> limit.tryAdmit(voter)).count();
     }
 }

@@ -52,7 +52,7 @@ class LastBallotsIT {
         String ballot = SecretFixture.encrypt(ada, proposal, List.of(1, 0, 0));
         UUID others = UUID.randomUUID();
         CompletableFuture<Boolean> checkersAreFree = new CompletableFuture<>();
-        pool.enter(others, 50_000, true);
+        pool.tryReserve(others, 50_000, true);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
                 occupyCheckers(threads, checkersAreFree);
@@ -73,7 +73,7 @@ class LastBallotsIT {
                 Votes.await(() -> state(proposal) != BoxState.OPEN);
             } finally {
                 checkersAreFree.complete(true);
-                pool.leave(others, 50_000);
+                pool.release(others, 50_000);
                 clock.run();
             }
         }
@@ -87,7 +87,7 @@ class LastBallotsIT {
         Proposal vote = hall.open(item);
         String ballot = SecretFixture.encrypt(hall.chair, vote, List.of(1, 0, 0));
         CompletableFuture<Boolean> checkersAreFree = new CompletableFuture<>();
-        pool.enter(item, 50_000, true);
+        pool.tryReserve(item, 50_000, true);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
                 occupyCheckers(threads, checkersAreFree);
@@ -100,7 +100,7 @@ class LastBallotsIT {
                 assertThat(answer.get().statusCode()).isEqualTo(201);
             } finally {
                 checkersAreFree.complete(true);
-                pool.leave(item, 50_000);
+                pool.release(item, 50_000);
             }
         }
     }

@@ -18,28 +18,28 @@ class ProofPoolTest {
     void aVoterHasOnePlaceHoweverMuchRoomThereIs() {
         assertThat(
                         List.of(
-                                pool.enter(ada, 3, false),
-                                pool.enter(ada, 3, false),
-                                pool.enter(bob, 3, false)))
+                                pool.tryReserve(ada, 3, false),
+                                pool.tryReserve(ada, 3, false),
+                                pool.tryReserve(bob, 3, false)))
                 .containsExactly(true, false, true);
     }
 
     @Test
     void inTheLastMinuteTenThousandVotersHaveAPlaceBeyondTheBacklog() {
-        assertThat(IntStream.range(0, 10_000).allMatch(_ -> pool.enter(UUID.randomUUID(), 6, true)))
+        assertThat(IntStream.range(0, 10_000).allMatch(_ -> pool.tryReserve(UUID.randomUUID(), 6, true)))
                 .isTrue();
 
-        assertThat(List.of(pool.enter(ada, 1, false), pool.enter(bob, 1, true)))
+        assertThat(List.of(pool.tryReserve(ada, 1, false), pool.tryReserve(bob, 1, true)))
                 .containsExactly(false, false);
     }
 
     @Test
     void theBacklogCountsAnswersAndIsFreeAgainAfterwards() {
-        assertThat(List.of(pool.enter(ada, 99, false), pool.enter(bob, 2, false)))
+        assertThat(List.of(pool.tryReserve(ada, 99, false), pool.tryReserve(bob, 2, false)))
                 .containsExactly(true, false);
 
-        pool.leave(ada, 99);
+        pool.release(ada, 99);
 
-        assertThat(pool.enter(bob, 100, false)).isTrue();
+        assertThat(pool.tryReserve(bob, 100, false)).isTrue();
     }
 }

@@ -55,7 +55,7 @@ public final class CacheMetrics {
     }
 
     /** Records a fetch from the service of {@code route} that took {@code nanos}. */
-    public void loaded(Route route, long nanos) {
+    public void recordLoad(Route route, long nanos) {
         Timer timer = loads.get(route);
         if (timer != null) {
             timer.record(nanos, TimeUnit.NANOSECONDS);
@@ -64,15 +64,15 @@ public final class CacheMetrics {
         }
     }
 
-    public void purged(int tags) {
+    public void recordPurge(int tags) {
         purges.increment(tags);
     }
 
-    public void purgedAll() {
+    public void recordPurgeAll() {
         purgesOfAll.increment();
     }
 
-    public void evicted() {
+    public void recordEviction() {
         evictions.increment();
         evictionCount.increment();
     }

@@ -31,8 +31,8 @@ public final class PurgeHistory {
         return received;
     }
 
-    public void setReceived(boolean now) {
-        received = now;
+    public void setReceived(boolean receiving) {
+        received = receiving;
     }
 
     /** Outdates all responses with one of {@code tags} that have been requested so far. */

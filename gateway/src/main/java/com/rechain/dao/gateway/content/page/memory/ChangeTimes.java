@@ -10,34 +10,34 @@ import java.util.function.LongSupplier;
 final class ChangeTimes {
     static final int MAX_TAGS = 100_000;
 
-    private static final long KEPT = AnnouncementLease.LONGEST_KEPT.plusMinutes(1).toNanos();
+    private static final long RETENTION_NANOS = AnnouncementLease.LONGEST_KEPT.plusMinutes(1).toNanos();
 
     private final Map<String, Long> byTag = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
-    private volatile long ofAll;
+    private volatile long allChangedAt;
     private long cleanedAt;
 
     ChangeTimes(LongSupplier nanos) {
         this.nanos = nanos;
-        ofAll = nanos.getAsLong();
-        cleanedAt = ofAll;
+        allChangedAt = nanos.getAsLong();
+        cleanedAt = allChangedAt;
     }
 
-    synchronized void changed(String tag) {
+    synchronized void recordChange(String tag) {
         long now = nanos.getAsLong();
-        if (now - cleanedAt > KEPT) {
-            byTag.values().removeIf(at -> now - at > KEPT);
+        if (now - cleanedAt > RETENTION_NANOS) {
+            byTag.values().removeIf(at -> now - at > RETENTION_NANOS);
             cleanedAt = now;
         }
         if (byTag.size() >= MAX_TAGS) {
-            allChanged();
+            recordChangeOfAll();
         } else {
             byTag.put(tag, now);
         }
     }
 
-    synchronized void allChanged() {
-        ofAll = nanos.getAsLong();
+    synchronized void recordChangeOfAll() {
+        allChangedAt = nanos.getAsLong();
         byTag.clear();
     }
 
@@ -50,6 +50,6 @@ final class ChangeTimes {
             }
         }
         // Read after the tags, because this time is written before the tags are cleared.
-        return ofAll - time >= 0;
+        return allChangedAt - time >= 0;
     }
 }

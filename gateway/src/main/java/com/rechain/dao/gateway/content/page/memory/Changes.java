@@ -23,7 +23,7 @@ public final class Changes {
      * A service's instances may receive an invalidation later than the gateway, so they may return
      * old data for up to one lease length.
      */
-    private static final long SETTLING = AnnouncementLease.LENGTH.toNanos();
+    private static final long SETTLING_NANOS = AnnouncementLease.LENGTH.toNanos();
 
     private final Map<Service, AnnouncementLease> leases = new EnumMap<>(Service.class);
     private final LongSupplier nanos;
@@ -36,7 +36,7 @@ public final class Changes {
     public Changes(LongSupplier nanos) {
         this.nanos = nanos;
         times = new ChangeTimes(nanos);
-        members = new MemberWatch(nanos, times::changed);
+        members = new MemberWatch(nanos, times::recordChange);
         // One lease per service. Its instants come from the nanosecond clock, not wall time.
         for (Service service : SERVICES) {
             leases.put(
@@ -52,12 +52,12 @@ public final class Changes {
         return members;
     }
 
-    public void changed(String tag) {
-        times.changed(tag);
+    public void invalidate(String tag) {
+        times.recordChange(tag);
     }
 
-    public void allChanged() {
-        times.allChanged();
+    public void invalidateAll() {
+        times.recordChangeOfAll();
     }
 
     /**
@@ -73,7 +73,7 @@ public final class Changes {
         long completeSince = lease(service).completeSince();
         return completeSince != Long.MAX_VALUE
                 && completeSince * 1_000 - askedAt < 0
-                && !times.changedSince(askedAt - SETTLING, tags);
+                && !times.changedSince(askedAt - SETTLING_NANOS, tags);
     }
 
     long now() {

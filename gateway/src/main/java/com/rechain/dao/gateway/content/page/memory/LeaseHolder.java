@@ -70,19 +70,19 @@ public final class LeaseHolder implements Subscriber {
     public void receive(String message) {
         String[] words = message.split(" ", 4);
         switch (words[0]) {
-            case "beat" -> beaten(words[1], Long.parseLong(words[2]), words[3]);
+            case "beat" -> onHeartbeat(words[1], Long.parseLong(words[2]), words[3]);
             case "bye" -> changes.eachLease(lease -> lease.left(words[1]));
             case "tell" -> {
-                words[3].lines().forEach(changes.members()::heard);
+                words[3].lines().forEach(changes.members()::onAnnouncement);
                 publish.accept(Channels.ofInstance(words[1]), "ack " + instance + " " + words[2]);
             }
             default -> {}
         }
     }
 
-    private void beaten(String sender, long sentAt, String service) {
+    private void onHeartbeat(String sender, long sentAt, String service) {
         if (!sender.equals(instance)) {
-            changes.eachLease(lease -> lease.heard(sender, service));
+            changes.eachLease(lease -> lease.recordHeartbeat(sender, service));
         } else if (isConnected) {
             changes.eachLease(lease -> lease.renew(sentAt));
         }
@@ -106,9 +106,9 @@ public final class LeaseHolder implements Subscriber {
                     .map(InvalidationMessage::tag)
                     .ifPresent(tag -> {
                         if (tag.startsWith(FLUSH)) {
-                            changes.allChanged();
+                            changes.invalidateAll();
                         } else {
-                            changes.changed(tag);
+                            changes.invalidate(tag);
                         }
                     });
         }

@@ -72,33 +72,33 @@ final class BrandFolder {
     }
 
     private void add(Path file) throws IOException {
-        String shown = file.getFileName().toString();
-        String name = shown.toLowerCase(Locale.ROOT);
+        String fileName = file.getFileName().toString();
+        String name = fileName.toLowerCase(Locale.ROOT);
         Matcher picture = PICTURE.matcher(name);
         Matcher text = TEXT.matcher(name);
         if (IGNORED.matcher(name).matches()) {
             return;
         }
         if (!picture.matches() && !text.matches()) {
-            throw new UnusableFileException(shown, KNOWN_NAMES);
+            throw new UnusableFileException(fileName, KNOWN_NAMES);
         }
         if (Files.size(file) > LARGEST_FILE) {
-            throw new UnusableFileException(shown, "it is larger than 1 MiB. Save it smaller");
+            throw new UnusableFileException(fileName, "it is larger than 1 MiB. Save it smaller");
         }
         byte[] content = Files.readAllBytes(file);
         boolean isFirst =
                 picture.matches()
-                        ? pictures.put(picture.group(1), BrandPicture.read(shown, content)) == null
-                        : add(text, shown, TextFile.read(shown, content));
+                        ? pictures.put(picture.group(1), BrandPicture.read(fileName, content)) == null
+                        : add(text, fileName, TextFile.read(fileName, content));
         if (!isFirst) {
             throw new UnusableFileException(
-                    shown, "another file is for the same purpose. Remove one of them");
+                    fileName, "another file is for the same purpose. Remove one of them");
         }
     }
 
-    private boolean add(Matcher name, String shown, String markdown) {
+    private boolean add(Matcher name, String fileName, String markdown) {
         if (markdown.isBlank()) {
-            throw new UnusableFileException(shown, "it is empty. Write its text, or remove it");
+            throw new UnusableFileException(fileName, "it is empty. Write its text, or remove it");
         }
         String ending = Optional.ofNullable(name.group(2)).orElse("");
         String language = ending.replaceFirst("^.", "");

@@ -16,7 +16,7 @@ interface BrandPicture {
     double ratio();
 
     /** The extension of the file that is served: {@code svg} or {@code png}. */
-    String ending();
+    String extension();
 
     /** The content of the file that is served. */
     byte[] content();

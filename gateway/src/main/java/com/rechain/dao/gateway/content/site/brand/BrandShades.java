@@ -14,32 +14,32 @@ import com.rechain.dao.platform.brand.Rgb;
 record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
     private static final double STRONGER = 0.07;
 
-    static BrandShades of(Rgb color, ThemeBackground ground) {
-        return switch (ground) {
-            case LIGHT -> of(Oklch.of(color), ground, false, 0.945, 0.03);
-            case DARK -> of(Oklch.of(color), ground, true, 0.345, 0.045);
+    static BrandShades of(Rgb color, ThemeBackground background) {
+        return switch (background) {
+            case LIGHT -> of(Oklch.of(color), background, false, 0.945, 0.03);
+            case DARK -> of(Oklch.of(color), background, true, 0.345, 0.045);
         };
     }
 
     /**
      * @param lighter whether text is lighter than the background
      * @param soft the lightness of soft backgrounds
-     * @param pale the maximum chroma of soft backgrounds
+     * @param maxChroma the maximum chroma of soft backgrounds
      */
     private static BrandShades of(
-            Oklch seen, ThemeBackground ground, boolean lighter, double soft, double pale) {
+            Oklch brandColor, ThemeBackground background, boolean lighter, double soft, double maxChroma) {
         Rgb area =
-                seen.withLightness(soft)
-                        .withChromaUpTo(pale)
+                brandColor.withLightness(soft)
+                        .withChromaUpTo(maxChroma)
                         .search(
                                 !lighter,
-                                one -> ground.texts().stream().allMatch(one::isReadableOn));
+                                one -> background.texts().stream().allMatch(one::isReadableOn));
         Rgb primary =
-                seen.search(
+                brandColor.search(
                         lighter,
                         one ->
                                 one.isReadableOn(area)
-                                        && ground.areas().stream().allMatch(one::isReadableOn));
+                                        && background.areas().stream().allMatch(one::isReadableOn));
         Oklch found = Oklch.of(primary);
         Rgb strong =
                 found.withLightness(found.lightness() + (lighter ? STRONGER : -STRONGER)).rgb();

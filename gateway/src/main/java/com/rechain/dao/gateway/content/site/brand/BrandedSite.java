@@ -28,7 +28,7 @@ public final class BrandedSite {
     private final SiteFiles files;
 
     /** The paths of the added files that the service worker caches for offline use. */
-    private final List<String> kept = new ArrayList<>();
+    private final List<String> offlinePaths = new ArrayList<>();
 
     private BrandedSite(BrandConfig config, BrandFolder folder, SiteFiles files) {
         this.config = config;
@@ -51,7 +51,7 @@ public final class BrandedSite {
     private Map<String, byte[]> write() {
         Optional<String> styles =
                 config.color()
-                        .map(color -> keep("brand", "css", StyleSheet.of(color).getBytes(UTF_8)));
+                        .map(color -> addOfflineFile("brand", "css", StyleSheet.of(color).getBytes(UTF_8)));
         String name = config.name().orElse(BrandName.DEFAULT).text();
         SiteHead head = new SiteHead(name, icon(192), icon(512), styles);
         ObjectNode data = data(name);
@@ -68,20 +68,20 @@ public final class BrandedSite {
                 .ifPresent(logo -> {
                     ObjectNode shown =
                             data.putObject("logo")
-                                    .put("light", keep("logo", logo.ending(), logo.content()))
+                                    .put("light", addOfflineFile("logo", logo.extension(), logo.content()))
                                     .put("width", Math.round(LOGO_HEIGHT * logo.ratio()))
                                     .put("height", LOGO_HEIGHT);
                     folder.picture("logo-dark")
                             .ifPresent(dark ->
                                     shown.put(
                                             "dark",
-                                            keep("logo-dark", dark.ending(), dark.content())));
+                                            addOfflineFile("logo-dark", dark.extension(), dark.content())));
                 });
         ObjectNode texts = data.putObject("texts");
         for (LegalText text : folder.texts()) {
             String file = text.page() + (text.language().isEmpty() ? "" : "." + text.language());
             texts.withObjectProperty(text.page())
-                    .put(text.language(), keep(file, "md", text.markdown().getBytes(UTF_8)));
+                    .put(text.language(), addOfflineFile(file, "md", text.markdown().getBytes(UTF_8)));
         }
         return data;
     }
@@ -94,9 +94,9 @@ public final class BrandedSite {
                 .map(content -> files.add("icon-" + size, "png", content));
     }
 
-    private String keep(String name, String ending, byte[] content) {
-        String path = files.add(name, ending, content);
-        kept.add(path);
+    private String addOfflineFile(String name, String extension, byte[] content) {
+        String path = files.add(name, extension, content);
+        offlinePaths.add(path);
         return path;
     }
 
@@ -110,7 +110,7 @@ public final class BrandedSite {
             throw new IllegalStateException(
                     "The worker of the web app does not begin with " + list);
         }
-        String added = kept.stream().map(path -> '"' + path + "\",").collect(Collectors.joining());
+        String added = offlinePaths.stream().map(path -> '"' + path + "\",").collect(Collectors.joining());
         String version = SiteFiles.hash(files.text("/index.html").getBytes(UTF_8));
         return "// %s\n%s%s%s".formatted(version, list, added, code.substring(list.length()));
     }

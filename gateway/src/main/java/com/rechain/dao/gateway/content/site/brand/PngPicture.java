@@ -15,7 +15,7 @@ record PngPicture(BufferedImage image) implements BrandPicture {
     private static final long MAX_PIXELS = 16_000_000;
 
     /** The maximum height in pixels: four times the header's 36, for high-density screens. */
-    private static final int HIGHEST = 144;
+    private static final int MAX_HEIGHT = 144;
 
     static PngPicture read(String name, byte[] file) {
         ImageReader reader = ImageIO.getImageReadersByFormatName("png").next();
@@ -40,13 +40,13 @@ record PngPicture(BufferedImage image) implements BrandPicture {
     }
 
     @Override
-    public String ending() {
+    public String extension() {
         return "png";
     }
 
     @Override
     public byte[] content() {
-        int height = Math.min(HIGHEST, image.getHeight());
+        int height = Math.min(MAX_HEIGHT, image.getHeight());
         return BrandPicture.png(
                 scaled(image, (int) Math.max(1, Math.round(height * ratio())), height));
     }

@@ -29,10 +29,10 @@ public final class SiteFiles {
     }
 
     /** Adds a file under a content-hashed name, so it can be cached; returns its path. */
-    String add(String name, String ending, byte[] content) {
-        String path = "/assets/%s-%s.%s".formatted(name, hash(content), ending);
+    String add(String name, String extension, byte[] content) {
+        String path = "/assets/%s-%s.%s".formatted(name, hash(content), extension);
         files.put(path, content);
-        if (!COMPRESSED.contains(ending)) {
+        if (!COMPRESSED.contains(extension)) {
             files.put(path + ".gz", gzip(content));
         }
         return path;

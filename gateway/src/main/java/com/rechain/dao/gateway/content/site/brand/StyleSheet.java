@@ -11,8 +11,8 @@ final class StyleSheet {
 
     static String of(Rgb color) {
         return Arrays.stream(ThemeBackground.values())
-                .map(ground ->
-                        rule(ground.theme(), BrandShades.of(color, ground), ButtonColors.of(color)))
+                .map(background ->
+                        rule(background.theme(), BrandShades.of(color, background), ButtonColors.of(color)))
                 .collect(Collectors.joining());
     }
 

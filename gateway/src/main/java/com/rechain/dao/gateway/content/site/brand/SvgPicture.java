@@ -117,7 +117,7 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
     }
 
     @Override
-    public String ending() {
+    public String extension() {
         return "svg";
     }
 

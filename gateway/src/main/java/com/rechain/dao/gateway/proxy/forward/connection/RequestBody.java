@@ -45,7 +45,7 @@ public final class RequestBody {
     }
 
     /** When the last part was sent, by {@link System#nanoTime}. */
-    public long movedAt() {
+    public long lastProgressAt() {
         return movedAt;
     }
 

@@ -28,7 +28,7 @@ public final class DroppedHeaders {
      * Headers that the gateway sets itself, or that could make a service handle a different request
      * than the one that was checked.
      */
-    private static final HeaderNameSet OURS =
+    private static final HeaderNameSet RESERVED =
             HeaderNameSet.of(
                     "Host",
                     "Content-Length",
@@ -48,7 +48,7 @@ public final class DroppedHeaders {
                     "X-HTTP-Method-Override",
                     "X-Method-Override");
 
-    private static final List<String> OUR_PREFIXES =
+    private static final List<String> RESERVED_PREFIXES =
             List.of("X-Forwarded-", "X-User-", "X-Original-", "X-Envoy-", "Dao-Internal-");
 
     /** Response headers that reveal internals; {@code Cache-Tag} is for the micro-cache. */
@@ -62,7 +62,7 @@ public final class DroppedHeaders {
         // Some servers treat an underscore as a hyphen.
         CharSequence plain =
                 AsciiString.indexOf(name, '_', 0) < 0 ? name : name.toString().replace('_', '-');
-        return HOP_BY_HOP.contains(plain) || OURS.contains(plain) || hasOurPrefix(plain);
+        return HOP_BY_HOP.contains(plain) || RESERVED.contains(plain) || hasReservedPrefix(plain);
     }
 
     /** Whether a header of this name is dropped from responses. */
@@ -89,9 +89,9 @@ public final class DroppedHeaders {
         return names;
     }
 
-    private static boolean hasOurPrefix(CharSequence name) {
-        for (int i = 0; i < OUR_PREFIXES.size(); i++) {
-            if (startsWith(name, OUR_PREFIXES.get(i))) {
+    private static boolean hasReservedPrefix(CharSequence name) {
+        for (int i = 0; i < RESERVED_PREFIXES.size(); i++) {
+            if (startsWith(name, RESERVED_PREFIXES.get(i))) {
                 return true;
             }
         }

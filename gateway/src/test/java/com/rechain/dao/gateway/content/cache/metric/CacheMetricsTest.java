@@ -22,9 +22,9 @@ class CacheMetricsTest {
         for (CacheResult result : CacheResult.values()) {
             metrics.count(route, result);
         }
-        metrics.loaded(route, 4_000_000);
-        metrics.loaded(route, 6_000_000);
-        metrics.evicted();
+        metrics.recordLoad(route, 4_000_000);
+        metrics.recordLoad(route, 6_000_000);
+        metrics.recordEviction();
 
         assertThat(metrics.reads()).isEqualTo(new CacheStatistics.Reads(3, 4, 2, 5, 1));
     }

@@ -97,7 +97,7 @@ class PartMemoryTest {
         seconds(3);
         keep("shared", SPACE);
         for (int i = 0; i <= ChangeTimes.MAX_TAGS; i++) {
-            changes.changed("other:" + i);
+            changes.invalidate("other:" + i);
         }
         assertThat(found(ADA)).isEmpty();
     }

@@ -14,7 +14,7 @@ final class PdfActions {
 
     private final PdfNames names = new PdfNames();
     private final StringBuilder text = new StringBuilder();
-    private boolean isInText;
+    private boolean isInString;
     private int lastBytes;
 
     /** The previous PDF name; empty at the start of an object, which may be a bare name. */
@@ -26,14 +26,14 @@ final class PdfActions {
     /** Consumes the next byte. Returns the PDF name that it completes, or null. */
     @Nullable String accept(byte next) {
         lastBytes = (lastBytes << 8 | (next & 0xff)) & 0xffffff;
-        if (lastBytes == OBJECT && (isInText || !names.isInName())) {
+        if (lastBytes == OBJECT && (isInString || !names.isInName())) {
             key = "";
-            isInText = false;
+            isInString = false;
         } else if (key.isEmpty() && next == '<' && !names.isInName()) {
             key = "<";
         }
-        if (isInText) {
-            acceptInText((char) (next & 0xff));
+        if (isInString) {
+            acceptInString((char) (next & 0xff));
             return null;
         }
         String name = names.accept(next);
@@ -42,7 +42,7 @@ final class PdfActions {
             key = name;
         }
         if (next == '(') {
-            isInText = true;
+            isInString = true;
             text.setLength(0);
         }
         return name;
@@ -52,8 +52,8 @@ final class PdfActions {
      * A bracket in a comment or a stream does not open a real string, so a string is assumed to end
      * at the end of its line or at the start of an object.
      */
-    private void acceptInText(char next) {
-        isInText = next != ')' && next != '\n' && next != '\r';
+    private void acceptInString(char next) {
+        isInString = next != ')' && next != '\n' && next != '\r';
         if (next == ')' && (key.equals("F") || key.equals("UF")) && ExecutableNames.isName(text)) {
             namesProgram = true;
             refuseIf(hasAttachment);

@@ -107,10 +107,10 @@ public final class PdfFile {
         if (inDictionary < lastStream) {
             return; // The same dictionary.
         }
-        int most = inDictionary + DICTIONARY_LENGTH;
-        int end = find(file, STREAM, Math.max(inDictionary, searchedTo), most);
+        int searchLimit = inDictionary + DICTIONARY_LENGTH;
+        int end = find(file, STREAM, Math.max(inDictionary, searchedTo), searchLimit);
         if (end < 0) {
-            searchedTo = most;
+            searchedTo = searchLimit;
             return; // No stream follows, so this is just text.
         }
         int start = inDictionary;

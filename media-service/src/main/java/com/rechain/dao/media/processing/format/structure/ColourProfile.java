@@ -36,14 +36,14 @@ public final class ColourProfile {
         JpegFile.profile(file.duplicate()).forEach(part -> part.put(0, (byte) '-'));
     }
 
-    /** The profile in a complete PNG, or else the one from {@link #ofNumbersInPng}. */
+    /** The profile in a complete PNG, or else the one from {@link #ofPngGamma}. */
     public static Optional<byte[]> ofPng(ByteBuffer file) {
         ByteBuffer packed = PngFile.find(file, PNG_PROFILE, PNG_PIXELS);
-        return packed == null ? ofNumbersInPng(file) : unpacked(packed);
+        return packed == null ? ofPngGamma(file) : unpacked(packed);
     }
 
     /** A profile built from the gAMA and cHRM chunks, which a PNG can have instead. */
-    public static Optional<byte[]> ofNumbersInPng(ByteBuffer file) {
+    public static Optional<byte[]> ofPngGamma(ByteBuffer file) {
         ByteBuffer exponent = PngFile.find(file, PNG_EXPONENT, PNG_PIXELS);
         if (exponent == null
                 || exponent.remaining() < 4
@@ -51,7 +51,7 @@ public final class ColourProfile {
                 || PngFile.find(file, PNG_SRGB, PNG_PIXELS) != null) {
             return Optional.empty();
         }
-        return measured(exponent.getInt(), PngFile.find(file, PNG_POINTS, PNG_PIXELS));
+        return buildProfile(exponent.getInt(), PngFile.find(file, PNG_POINTS, PNG_PIXELS));
     }
 
     /** The profile in a complete WebP. */
@@ -60,7 +60,7 @@ public final class ColourProfile {
                 .flatMap(profile -> joined(List.of(profile)));
     }
 
-    private static Optional<byte[]> measured(int inverseExponent, @Nullable ByteBuffer points) {
+    private static Optional<byte[]> buildProfile(int inverseExponent, @Nullable ByteBuffer points) {
         double exponent = 100_000.0 / inverseExponent;
         // No real picture has an exponent outside this range.
         if (exponent < 0.2 || exponent > 5) {
@@ -74,7 +74,7 @@ public final class ColourProfile {
             }
             colours = new PngChromaticities(exponent, values);
         }
-        return colours.areSrgb() || !colours.areReal()
+        return colours.areSrgb() || !colours.areValid()
                 ? Optional.empty()
                 : Optional.of(colours.profile());
     }

@@ -21,7 +21,7 @@ record PngChromaticities(double exponent, double[] points) {
     private static final double SAME_EXPONENT = 0.1;
 
     /** The D50 white point, which all ICC profiles use. */
-    private static final double[] PAPER = {0.9642, 1, 0.8249};
+    private static final double[] D50 = {0.9642, 1, 0.8249};
 
     /** The Bradford matrices, from XYZ to cone responses and back. */
     private static final double[][] TO_CONES = {
@@ -51,7 +51,7 @@ record PngChromaticities(double exponent, double[] points) {
     }
 
     /** Whether the values are valid: white must be a mixture of the three primaries. */
-    boolean areReal() {
+    boolean areValid() {
         return DoubleStream.of(shares()).allMatch(share -> share > 0 && share < 1);
     }
 
@@ -63,7 +63,7 @@ record PngChromaticities(double exponent, double[] points) {
         profile.putInt(length).putInt(0).putInt(0x02400000);
         put(profile, "mntrRGB XYZ ");
         put(profile.position(36), "acsp");
-        putPoint(profile.position(68), PAPER);
+        putPoint(profile.position(68), D50);
         profile.position(HEADER_LENGTH).putInt(TAGS.length);
         for (int i = 0; i < TAGS.length; i++) {
             put(profile, TAGS[i]);
@@ -87,7 +87,7 @@ record PngChromaticities(double exponent, double[] points) {
     private double[][] colours() {
         double[] shares = shares();
         return new double[][] {
-            PAPER, onPaper(1, shares[0]), onPaper(2, shares[1]), onPaper(3, shares[2])
+            D50, adaptToD50(1, shares[0]), adaptToD50(2, shares[1]), adaptToD50(3, shares[2])
         };
     }
 
@@ -97,18 +97,18 @@ record PngChromaticities(double exponent, double[] points) {
         double[] red = xyz(1);
         double[] green = xyz(2);
         double[] blue = xyz(3);
-        double all = volume(red, green, blue);
+        double all = determinant(red, green, blue);
         return new double[] {
-            volume(white, green, blue) / all,
-            volume(red, white, blue) / all,
-            volume(red, green, white) / all
+            determinant(white, green, blue) / all,
+            determinant(red, white, blue) / all,
+            determinant(red, green, white) / all
         };
     }
 
-    private double[] onPaper(int point, double share) {
+    private double[] adaptToD50(int point, double share) {
         double[] cones = times(TO_CONES, xyz(point));
         double[] from = times(TO_CONES, xyz(0));
-        double[] to = times(TO_CONES, PAPER);
+        double[] to = times(TO_CONES, D50);
         for (int i = 0; i < 3; i++) {
             cones[i] *= share * to[i] / from[i];
         }
@@ -129,7 +129,7 @@ record PngChromaticities(double exponent, double[] points) {
         return a[0] * b[0] + a[1] * b[1] + a[2] * b[2];
     }
 
-    private static double volume(double[] a, double[] b, double[] c) {
+    private static double determinant(double[] a, double[] b, double[] c) {
         double[] across = {
             b[1] * c[2] - b[2] * c[1], b[2] * c[0] - b[0] * c[2], b[0] * c[1] - b[1] * c[0]
         };

@@ -24,7 +24,7 @@ public final class PolyglotCheck {
     private PolyglotCheck() {}
 
     /** Whether a picture is also a PDF, an archive, a program or a page with scripts. */
-    public static boolean isIn(ByteBuffer picture) {
+    public static boolean isPolyglot(ByteBuffer picture) {
         return hasPdf(picture) || isArchive(picture) || hasScript(picture);
     }
 
@@ -68,13 +68,13 @@ public final class PolyglotCheck {
         return false;
     }
 
-    /** Whether the lower-case text {@code small} is at this position, ignoring case. */
-    private static boolean isAt(ByteBuffer file, int at, byte[] small) {
-        if (at + small.length > file.limit()) {
+    /** Whether the lower-case text {@code lowerCase} is at this position, ignoring case. */
+    private static boolean isAt(ByteBuffer file, int at, byte[] lowerCase) {
+        if (at + lowerCase.length > file.limit()) {
             return false;
         }
-        for (int i = 0; i < small.length; i++) {
-            if (Character.toLowerCase(file.get(at + i)) != small[i]) {
+        for (int i = 0; i < lowerCase.length; i++) {
+            if (Character.toLowerCase(file.get(at + i)) != lowerCase[i]) {
                 return false;
             }
         }

@@ -28,7 +28,7 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
     private static final Logger LOG = Logger.getLogger(DecoderPool.class);
 
     private final DecoderSettings settings;
-    private final Semaphore free;
+    private final Semaphore permits;
     private final Deque<WorkerProcess> idle = new ArrayDeque<>();
     private final Set<WorkerProcess> busy = new HashSet<>();
     private final LongAdder lost = new LongAdder();
@@ -36,7 +36,7 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
 
     public DecoderPool(DecoderSettings settings) {
         this.settings = settings;
-        free = new Semaphore(settings.processes(), true);
+        permits = new Semaphore(settings.processes(), true);
     }
 
     /**
@@ -62,13 +62,13 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
             if (type.isEmpty() || !type.get().isPicture()) {
                 return PictureRefusal.NOT_SUPPORTED;
             }
-            if (!free.tryAcquire(settings.patience().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!permits.tryAcquire(settings.patience().toMillis(), TimeUnit.MILLISECONDS)) {
                 return PictureRefusal.BUSY;
             }
             try {
                 return encode(type.get(), received);
             } finally {
-                free.release();
+                permits.release();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -32,7 +32,7 @@ final class WorkerProcess implements AutoCloseable {
         in = new DataInputStream(new BufferedInputStream(process.getInputStream(), 1 << 16));
         out = new DataOutputStream(process.getOutputStream());
         try {
-            library = within(START_LIMIT, in::readUTF);
+            library = withTimeout(START_LIMIT, in::readUTF);
         } catch (IOException | TimeoutException e) {
             close();
             throw new IOException("Failed to start a process that decodes pictures", e);
@@ -54,7 +54,7 @@ final class WorkerProcess implements AutoCloseable {
      */
     PictureOutcome encode(FileType type, Path picture, Duration limit)
             throws IOException, TimeoutException {
-        return within(
+        return withTimeout(
                 limit,
                 () -> {
                     WorkerProtocol.writeRequest(out, type, Math.toIntExact(Files.size(picture)));
@@ -75,7 +75,7 @@ final class WorkerProcess implements AutoCloseable {
      * Runs the exchange on its own thread with a timeout, because reading from a process can't be
      * interrupted. The thread ends when the process is killed.
      */
-    private <T> T within(Duration limit, Callable<T> exchange)
+    private <T> T withTimeout(Duration limit, Callable<T> exchange)
             throws IOException, TimeoutException {
         FutureTask<T> task = new FutureTask<>(exchange);
         Thread.ofPlatform().daemon().name("picture-worker-" + process.pid()).start(task);

@@ -42,7 +42,7 @@ public final class PictureWorker {
      */
     public static void main(String[] arguments) throws IOException {
         ProcessLimits limits = new ProcessLimits();
-        limits.yieldToOthers();
+        limits.lowerPriority();
         Encoder encoder = encoder(arguments.length > 1 && arguments[1].equals(WITHOUT_LIBVIPS));
         limits.apply(Long.parseLong(arguments[0]) << 20);
 

@@ -133,8 +133,8 @@ class MeetingMailCheck {
     /** Filters the members to those who want reminders, and lack a ballot on an open item. */
     private List<UUID> toRemind(Meeting meeting, Collection<UUID> accountIds) {
         ChosenPreferences chosen = preferences.of(List.copyOf(accountIds));
-        Set<UUID> unknown = new HashSet<>(accountIds);
-        unknown.removeIf(id ->
+        Set<UUID> remaining = new HashSet<>(accountIds);
+        remaining.removeIf(id ->
                 chosen.of(id, NotificationKind.VOTE_ENDS_SOON, meeting.spaceId()).mail()
                         == Timing.NEVER);
         List<UUID> missing = new ArrayList<>();
@@ -142,14 +142,14 @@ class MeetingMailCheck {
             if (vote.outcome() == null) {
                 missing.addAll(
                         BulkCalls.of(
-                                unknown,
+                                remaining,
                                 some ->
                                         votes.missingAmong(
                                                         vote.proposalId(),
                                                         false,
                                                         new IdsRequest(some))
                                                 .voters()));
-                missing.forEach(unknown::remove);
+                missing.forEach(remaining::remove);
             }
         }
         return missing;

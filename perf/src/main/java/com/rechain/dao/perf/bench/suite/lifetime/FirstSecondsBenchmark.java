@@ -32,9 +32,9 @@ public final class FirstSecondsBenchmark implements Benchmark {
     private static final int PROPOSALS = 40;
     private static final int CONNECTIONS = 16;
     private static final int GENERATOR_CORE = 1;
-    private static final int PART = 5;
-    private static final Duration AT_ONCE = Duration.ofSeconds(5);
-    private static final Duration CALM = Duration.ofSeconds(10);
+    private static final int CALM_RATE_DIVISOR = 5;
+    private static final Duration FULL_LOAD_TIME = Duration.ofSeconds(5);
+    private static final Duration CALM_LOAD_TIME = Duration.ofSeconds(10);
     private static final String WARM_UP = "4s";
 
     /** The figures of one service. */
@@ -75,11 +75,11 @@ public final class FirstSecondsBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
-        Space space = trial.space();
+        Space space = trial.createSpace();
         space.openProposals(PROPOSALS);
         String path = "/api/v1/proposals?spaceId=" + space.id() + "&limit=20";
-        trial.warmUp(2_000, AT_ONCE, _ -> PlannedRequest.get(path));
-        trial.rounds(_ -> {
+        trial.warmUp(2_000, FULL_LOAD_TIME, _ -> PlannedRequest.get(path));
+        trial.runRounds(_ -> {
             for (ServiceName service : SERVICES) {
                 Figures figures = Figures.of(service);
                 Steady steady = steady(trial, platform.service(service), path);
@@ -90,8 +90,8 @@ public final class FirstSecondsBenchmark implements Benchmark {
                                         settings.withVariable(
                                                 service, "DAO_WARM_UP_TIME", WARM_UP));
                 Start bare = new Start("neither", settings -> settings.withAot(AotMode.OFF));
-                Fresh with = fresh(trial, platform, service, warmed, path, steady);
-                Fresh without = fresh(trial, platform, service, bare, path, steady);
+                Fresh with = measureFresh(trial, platform, service, warmed, path, steady);
+                Fresh without = measureFresh(trial, platform, service, bare, path, steady);
                 trial.figures().add(figures.ready(), with.readySeconds(), without.readySeconds());
                 trial.figures().add(figures.rate(), with.ratePercent(), without.ratePercent());
                 trial.figures().add(figures.p99(), with.p99Times(), without.p99Times());
@@ -105,7 +105,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
         return new Steady(rate, p99);
     }
 
-    private static Fresh fresh(
+    private static Fresh measureFresh(
             Trial trial,
             TemporaryPlatform platform,
             ServiceName service,
@@ -144,11 +144,11 @@ public final class FirstSecondsBenchmark implements Benchmark {
     }
 
     private static double rate(URI target, String path) throws Exception {
-        return Wrk.run(target.resolve(path), CONNECTIONS, AT_ONCE, GENERATOR_CORE).perSecond();
+        return Wrk.run(target.resolve(path), CONNECTIONS, FULL_LOAD_TIME, GENERATOR_CORE).perSecond();
     }
 
     private static MeasuredLoad calm(
             Trial trial, String what, URI target, String path, double rate) {
-        return trial.load(what, target, rate / PART, CALM, _ -> PlannedRequest.get(path));
+        return trial.load(what, target, rate / CALM_RATE_DIVISOR, CALM_LOAD_TIME, _ -> PlannedRequest.get(path));
     }
 }

@@ -32,10 +32,10 @@ public final class IdleBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(trial.space());
+        MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(500, WARM_UP, requests.mostlyWrites());
         Thread.sleep(REST);
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             CpuTime before = CpuTime.of(platform.processes());
             long began = System.nanoTime();
             Thread.sleep(LOAD_TIME);

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * AOT cache. The container is one more instance of a running platform, as an autoscaler adds it.
  */
 public final class StartupBenchmark implements Benchmark {
-    private static final String WITH = "-XX:AOTMode=on";
-    private static final String WITHOUT = "-XX:AOTMode=off";
+    private static final String WITH_AOT = "-XX:AOTMode=on";
+    private static final String WITHOUT_AOT = "-XX:AOTMode=off";
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -45,11 +45,11 @@ public final class StartupBenchmark implements Benchmark {
             trial.figures().note(image + " has " + Container.megabytes(image) + " MB");
         }
         TemporaryPlatform platform = trial.start();
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             for (ServiceName service : ServiceName.values()) {
                 ServiceInstance instance = platform.instance(service);
-                double with = once(instance, WITH);
-                trial.figures().add(target(service), with, once(instance, WITHOUT));
+                double with = measureStartMillis(instance, WITH_AOT);
+                trial.figures().add(target(service), with, measureStartMillis(instance, WITHOUT_AOT));
             }
         });
     }
@@ -58,7 +58,7 @@ public final class StartupBenchmark implements Benchmark {
         return Target.of(service.text(), "ms").ratioAtMost(0.5);
     }
 
-    private static double once(ServiceInstance instance, String options)
+    private static double measureStartMillis(ServiceInstance instance, String options)
             throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(instance.variables());
         int management = Ports.free(1)[0];

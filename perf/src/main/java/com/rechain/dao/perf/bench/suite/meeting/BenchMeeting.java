@@ -32,7 +32,7 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
         }
     }
 
-    static BenchMeeting notice(ApiClient owner, UUID spaceId, int motions) {
+    static BenchMeeting createAndGiveNotice(ApiClient owner, UUID spaceId, int motions) {
         List<Map<String, String>> agenda =
                 IntStream.rangeClosed(1, motions)
                         .mapToObj(n -> Map.of("title", "Motion number " + n))

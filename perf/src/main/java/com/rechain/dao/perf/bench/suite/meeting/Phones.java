@@ -51,11 +51,11 @@ final class Phones implements AutoCloseable {
         private final CountDownLatch waiting = new CountDownLatch(tokens.size());
         private final CountDownLatch reacting = new CountDownLatch(tokens.size());
         private final AtomicLong lastMillis = new AtomicLong();
-        private final List<String> signs;
+        private final List<String> markers;
         private final Consumer<ApiClient> reaction;
 
-        private Step(List<String> signs, Consumer<ApiClient> reaction) {
-            this.signs = signs;
+        private Step(List<String> markers, Consumer<ApiClient> reaction) {
+            this.markers = markers;
             this.reaction = reaction;
         }
 
@@ -73,7 +73,7 @@ final class Phones implements AutoCloseable {
             if (!phones.await(1, TimeUnit.MINUTES)) {
                 throw new IllegalStateException(
                         "%d phones did not get %s; the last failure: %s"
-                                .formatted(phones.getCount(), signs, failure));
+                                .formatted(phones.getCount(), markers, failure));
             }
         }
 
@@ -81,7 +81,7 @@ final class Phones implements AutoCloseable {
         private boolean isIn(String line) {
             int from = line.indexOf("\"vote\":{");
             return from >= 0
-                    && signs.stream()
+                    && markers.stream()
                             .allMatch(line.substring(from, line.indexOf('}', from))::contains);
         }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MailSink extends SmtpListener {
     private final Map<String, Integer> received = new ConcurrentHashMap<>();
-    private long first;
-    private long last;
+    private long firstMailNanos;
+    private long lastMailNanos;
 
     static MailSink start() {
         MailSink sink = new MailSink();
@@ -20,26 +20,26 @@ final class MailSink extends SmtpListener {
         return sink;
     }
 
-    synchronized void forget() {
+    synchronized void reset() {
         received.clear();
-        first = 0;
-        last = 0;
+        firstMailNanos = 0;
+        lastMailNanos = 0;
     }
 
     /** The number of mail addresses with this prefix that have received a mail. */
-    long recipients(String beginning) {
-        return received.keySet().stream().filter(address -> address.startsWith(beginning)).count();
+    long recipients(String prefix) {
+        return received.keySet().stream().filter(address -> address.startsWith(prefix)).count();
     }
 
     /** The number of duplicates: mails to a recipient who had already received one. */
-    long doubles() {
+    long duplicates() {
         return received.values().stream().mapToLong(count -> count - 1).sum();
     }
 
     /** Mails per second, from the first to the last one. */
     synchronized double rate() {
         long mails = received.values().stream().mapToLong(Integer::longValue).sum();
-        return last == first ? 0 : (mails - 1) * 1e9 / (last - first);
+        return lastMailNanos == firstMailNanos ? 0 : (mails - 1) * 1e9 / (lastMailNanos - firstMailNanos);
     }
 
     @Override
@@ -49,8 +49,8 @@ final class MailSink extends SmtpListener {
 
     @Override
     protected synchronized void accepted(String recipient, String source) {
-        last = System.nanoTime();
-        first = received.isEmpty() ? last : first;
+        lastMailNanos = System.nanoTime();
+        firstMailNanos = received.isEmpty() ? lastMailNanos : firstMailNanos;
         received.merge(recipient, 1, Integer::sum);
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
 public final class NotificationsBenchmark implements Benchmark {
     private static final Target IN_APP = Target.of("all told in the app after", "s").atMost(30);
     private static final Target MAILS = Target.of("mails", "/s").atLeast(500);
-    private static final Target DOUBLES = Target.of("people who were told twice", "").atMost(0);
+    private static final Target DUPLICATES = Target.of("people who were told twice", "").atMost(0);
     private static final Target PROPOSALS =
             Target.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(5);
     private static final Target FEEDS =
@@ -50,7 +50,7 @@ public final class NotificationsBenchmark implements Benchmark {
                         + " with tokens, half of them of proposals.",
                 IN_APP,
                 MAILS,
-                DOUBLES,
+                DUPLICATES,
                 PROPOSALS,
                 FEEDS);
     }
@@ -59,15 +59,15 @@ public final class NotificationsBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         try (MailSink mails = MailSink.start()) {
             TemporaryPlatform platform = trial.start(settings -> settings.withMail(mails.port()));
-            Space space = trial.space();
-            LongFunction<PlannedRequest> lists = lists(space.id(), space.members(READERS));
+            Space space = trial.createSpace();
+            LongFunction<PlannedRequest> lists = lists(space.id(), space.registerMembers(READERS));
             space.openProposals(OTHER_PROPOSALS);
             SeededRecipients crowd = new SeededRecipients(platform.databases());
             crowd.join(space.id());
             trial.warmUp(RATE, LOAD_TIME, lists);
-            trial.rounds(_ -> {
+            trial.runRounds(_ -> {
                 MeasuredLoad quiet = trial.load("lists alone", RATE, LOAD_TIME, lists);
-                mails.forget();
+                mails.reset();
                 UUID vote = space.openProposals(1).getFirst();
                 MeasuredLoad busy = trial.load("lists meanwhile", RATE, LOAD_TIME, lists);
                 trial.figures()
@@ -78,33 +78,33 @@ public final class NotificationsBenchmark implements Benchmark {
                                 load -> load.result().kind(LIST).millis(99));
                 trial.figures()
                         .compare(FEEDS, busy, quiet, load -> load.result().kind(FEED).millis(99));
-                count(trial.figures(), crowd, vote, mails);
+                awaitAndRecordDelivery(trial.figures(), crowd, vote, mails);
             });
         }
     }
 
-    private static void count(
+    private static void awaitAndRecordDelivery(
             FigureCollector figures, SeededRecipients crowd, UUID vote, MailSink mails) {
         // Also wait until all mails are marked as sent: until then, duplicates can arrive.
         boolean complete =
                 Await.until(
                         MAX_DURATION,
                         () ->
-                                mails.recipients(SeededRecipients.NAME) == SeededRecipients.SIZE
+                                mails.recipients(SeededRecipients.PREFIX) == SeededRecipients.SIZE
                                         && crowd.waitingMails() == 0);
         SeededRecipients.Told told = crowd.told(vote);
         if (!complete || told.people() < SeededRecipients.SIZE) {
-            figures.missing(
+            figures.markMissing(
                     "after %d minutes, %d people were told in the app and %d by mail"
                             .formatted(
                                     MAX_DURATION.toMinutes(),
                                     told.people(),
-                                    mails.recipients(SeededRecipients.NAME)));
+                                    mails.recipients(SeededRecipients.PREFIX)));
             return;
         }
         figures.add(IN_APP, told.seconds());
         figures.add(MAILS, mails.rate());
-        figures.add(DOUBLES, told.notifications() - told.people() + mails.doubles());
+        figures.add(DUPLICATES, told.notifications() - told.people() + mails.duplicates());
     }
 
     private static LongFunction<PlannedRequest> lists(UUID spaceId, List<SignedIn> readers) {

@@ -13,7 +13,7 @@ record SeededRecipients(PlatformDatabases stores) {
     static final int SIZE = 100_000;
 
     /** The prefix of their handles and mail addresses. */
-    static final String NAME = "crowd-";
+    static final String PREFIX = "crowd-";
 
     private static final String ACCOUNTS =
             """
@@ -39,7 +39,7 @@ record SeededRecipients(PlatformDatabases stores) {
             INSERT INTO weight_checkpoint (space_id, account_id, effective_at, weight, source, set_by)
             SELECT ?, id, created_at, 1, 'JOINED', id FROM account WHERE handle LIKE 'crowd-%'\
             """;
-    private static final String TOLD =
+    private static final String NOTIFICATION_COUNTS =
             """
             SELECT COUNT(*), COUNT(DISTINCT notification.account_id),
                 TIMESTAMPDIFF(MICROSECOND, MIN(proposal.started_at), MAX(notification.shown_at)) / 1000000
@@ -65,7 +65,7 @@ record SeededRecipients(PlatformDatabases stores) {
     Told told(UUID proposalId) {
         return stores.sql(Schema.NOTIFICATIONS)
                 .list(
-                        TOLD,
+                        NOTIFICATION_COUNTS,
                         row -> new Told(row.getLong(1), row.getLong(2), row.getDouble(3)),
                         proposalId)
                 .getFirst();

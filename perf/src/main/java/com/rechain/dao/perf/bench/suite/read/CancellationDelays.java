@@ -46,7 +46,7 @@ final class CancellationDelays implements AutoCloseable {
             throw new IllegalStateException("no proposal is left to cancel");
         }
         UUID proposal = live.removeFirst();
-        started.add(threads.submit(() -> change(proposal)));
+        started.add(threads.submit(() -> cancelAndAwaitVisible(proposal)));
     }
 
     /** Waits until all cancellations have been seen. */
@@ -74,11 +74,11 @@ final class CancellationDelays implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    private void change(UUID proposal) {
+    private void cancelAndAwaitVisible(UUID proposal) {
         Map<String, String> reason = Map.of("reason", "The benchmark changes something.");
         space.owner().api().post("/api/v1/proposals/" + proposal + "/cancel", reason).orFail();
         long answered = System.nanoTime();
-        while (!seen(proposal)) {
+        while (!isSeenAsCanceled(proposal)) {
             if (System.nanoTime() - answered > LIMIT.toNanos()) {
                 throw new IllegalStateException(
                         "not visible after " + LIMIT + ": " + proposal + " is canceled");
@@ -88,7 +88,7 @@ final class CancellationDelays implements AutoCloseable {
         stale.recordValue((System.nanoTime() - answered) / 1_000);
     }
 
-    private boolean seen(UUID proposal) {
+    private boolean isSeenAsCanceled(UUID proposal) {
         reads.incrementAndGet();
         return reader.get("/api/v1/proposals/" + proposal).text("state").equals("CANCELED");
     }

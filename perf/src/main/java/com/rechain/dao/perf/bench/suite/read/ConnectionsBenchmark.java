@@ -22,7 +22,7 @@ import java.time.Duration;
 public final class ConnectionsBenchmark implements Benchmark {
     private static final Target LOST = Target.of("connections lost", "").atMost(0);
     private static final Target RESIDENT = Target.of("gateway's memory", "MiB").atMost(512);
-    private static final Target EACH_ONE =
+    private static final Target MEMORY_PER_CONNECTION =
             Target.of("memory for a connection", "KiB").ratioAtMost(3);
     private static final Target P99 = Target.of("p99 at 1,000/s", "ms");
 
@@ -43,7 +43,7 @@ public final class ConnectionsBenchmark implements Benchmark {
                         + " one, divided by 10,000.",
                 LOST,
                 RESIDENT,
-                EACH_ONE,
+                MEMORY_PER_CONNECTION,
                 P99);
     }
 
@@ -58,12 +58,12 @@ public final class ConnectionsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.space();
+        Space space = trial.createSpace();
         space.openProposals(WarmList.PROPOSALS);
         PlannedRequest list = PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id());
         trial.warmUp(RATE, LOAD_TIME, _ -> list);
         try (Nginx nginx =
-                Nginx.forwarding(
+                Nginx.startProxy(
                         platform.folder("nginx"),
                         "[]".getBytes(UTF_8),
                         platform.service(ServiceName.PROPOSAL_SERVICE))) {
@@ -73,27 +73,27 @@ public final class ConnectionsBenchmark implements Benchmark {
                             "gateway",
                             platform.gateway(),
                             platform.pids(ServiceName.GATEWAY).getFirst());
-            Side theirs = Side.of("nginx", nginx.address(), nginx.worker());
-            trial.rounds(_ -> {
-                Measured ourResult = once(trial, ours, list);
-                Measured theirResult = once(trial, theirs, list);
-                note(trial, ours, theirs, ourResult, theirResult);
+            Side theirs = Side.of("nginx", nginx.address(), nginx.workerPid());
+            trial.runRounds(_ -> {
+                Measured ourResult = measureSide(trial, ours, list);
+                Measured theirResult = measureSide(trial, theirs, list);
+                recordFigures(trial, ours, theirs, ourResult, theirResult);
             });
         }
     }
 
-    private static void note(
+    private static void recordFigures(
             Trial trial, Side ours, Side theirs, Measured ourResult, Measured theirResult) {
         trial.figures().add(LOST, ourResult.lost() + (double) ourResult.loaded().result().failed());
         trial.figures().add(RESIDENT, ourResult.bytes() / (double) (1 << 20));
-        trial.figures().add(EACH_ONE, each(ours, ourResult), each(theirs, theirResult));
-        if (trial.figures().counts(P99, ourResult.loaded())) {
+        trial.figures().add(MEMORY_PER_CONNECTION, kibPerConnection(ours, ourResult), kibPerConnection(theirs, theirResult));
+        if (trial.figures().checkValid(P99, ourResult.loaded())) {
             trial.figures().add(P99, ourResult.loaded().millis(99));
-            trial.figures().cost(P99, ourResult.loaded());
+            trial.figures().addCost(P99, ourResult.loaded());
         }
     }
 
-    private static Measured once(Trial trial, Side side, PlannedRequest list) throws IOException {
+    private static Measured measureSide(Trial trial, Side side, PlannedRequest list) throws IOException {
         try (OpenLoop active = new OpenLoop(side.target());
                 OpenLoop idle = new OpenLoop(side.target())) {
             active.connect(ACTIVE);
@@ -105,7 +105,7 @@ public final class ConnectionsBenchmark implements Benchmark {
         }
     }
 
-    private static double each(Side side, Measured seen) {
+    private static double kibPerConnection(Side side, Measured seen) {
         return (seen.bytes() - side.before()) / 1024.0 / (ACTIVE + IDLE);
     }
 }

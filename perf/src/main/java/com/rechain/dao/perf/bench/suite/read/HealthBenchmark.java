@@ -40,18 +40,18 @@ public final class HealthBenchmark implements Benchmark {
         TemporaryPlatform platform = trial.start();
         byte[] page = platform.anonymous().get("/health").orFail().body().getBytes(UTF_8);
         Path folder = platform.folder("nginx");
-        try (Nginx origin = Nginx.origin(folder.resolve("origin"), page);
+        try (Nginx origin = Nginx.startOrigin(folder.resolve("origin"), page);
                 Nginx proxy =
-                        Nginx.forwarding(folder.resolve("proxy"), new byte[0], origin.address())) {
+                        Nginx.startProxy(folder.resolve("proxy"), new byte[0], origin.address())) {
             PlannedRequest health = PlannedRequest.get("/health");
             trial.warmUp(RATE, LOAD_TIME, _ -> health);
             trial.load("warm-up, nginx", proxy.address(), RATE, LOAD_TIME, _ -> health);
-            trial.rounds(_ -> {
+            trial.runRounds(_ -> {
                 MeasuredLoad ours = trial.load("health", RATE, LOAD_TIME, _ -> health);
                 PlannedRequest file = PlannedRequest.get("/");
                 MeasuredLoad theirs =
                         trial.load("nginx", proxy.address(), RATE, LOAD_TIME, _ -> file);
-                trial.figures().latency(P50, P99, ours, theirs);
+                trial.figures().addLatency(P50, P99, ours, theirs);
             });
         }
     }

@@ -50,7 +50,7 @@ public final class HitRateBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_CACHE_TTL", "PT1H");
-        Space space = trial.space();
+        Space space = trial.createSpace();
         int changes = (int) (RATE * LOAD_TIME.toSeconds() / REQUESTS_PER_CHANGE);
         int proposals = KEPT_PROPOSALS + changes * trial.roundCount();
         List<UUID> live = new ArrayList<>(space.openProposals(proposals));
@@ -63,7 +63,7 @@ public final class HitRateBenchmark implements Benchmark {
                 RATE,
                 LOAD_TIME,
                 n -> n % REQUESTS_PER_LIST == 1 ? list : pages.get((int) (n % proposals)));
-        trial.rounds(_ ->
+        trial.runRounds(_ ->
                 round(
                         trial,
                         new CancellationDelays(platform, space, live),
@@ -100,9 +100,9 @@ public final class HitRateBenchmark implements Benchmark {
         double reads = loaded.result().sent() + (double) changes.reads();
         double pages = loads(grown, "proposals");
         double lists = loads(grown, "proposal-lists");
-        if (trial.figures().counts(HITS, loaded)) {
+        if (trial.figures().checkValid(HITS, loaded)) {
             trial.figures().add(HITS, 100 * (1 - (pages + lists) / reads));
-            trial.figures().cost(HITS, loaded);
+            trial.figures().addCost(HITS, loaded);
         }
         trial.figures().add(LOADS, pages / changes.count());
         trial.figures().add(STALE, changes.staleMillis(99));

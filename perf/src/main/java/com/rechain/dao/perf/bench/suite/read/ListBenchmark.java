@@ -40,16 +40,16 @@ public final class ListBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
-        WarmList list = WarmList.in(trial);
+        WarmList list = WarmList.prepare(trial);
         trial.figures().note("the list has " + list.body().getBytes(UTF_8).length + " bytes");
         try (Nginx nginx = peer(trial, list)) {
             MaxRateSearch gateway = list.search(2_000);
             MaxRateSearch peer = nginx == null ? null : list.search(nginx, 2_000);
-            trial.rounds(_ -> {
+            trial.runRounds(_ -> {
                 MeasuredLoad steady =
                         trial.load("list", 1_000, WarmList.LOAD_TIME, _ -> list.request());
-                trial.figures().latency(P50, P99, steady, null);
-                trial.figures().add(HELD, gateway, peer, MaxRateSearch::highestHeld);
+                trial.figures().addLatency(P50, P99, steady, null);
+                trial.figures().add(HELD, gateway, peer, MaxRateSearch::findHighestRate);
                 gateway.addCost(HELD);
             });
         }
@@ -58,9 +58,9 @@ public final class ListBenchmark implements Benchmark {
     private static @Nullable Nginx peer(Trial trial, WarmList list)
             throws IOException, InterruptedException {
         try {
-            return list.asFile();
+            return list.startNginx();
         } catch (MissingToolException e) {
-            trial.figures().missing(HELD, "no ratio: " + e.sentence());
+            trial.figures().markMissing(HELD, "no ratio: " + e.sentence());
             return null;
         }
     }

@@ -35,19 +35,19 @@ public final class MicrocacheBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        WarmList list = WarmList.in(trial);
+        WarmList list = WarmList.prepare(trial);
         if (!platform.metrics(ServiceName.GATEWAY).has(REQUESTS)) {
-            trial.figures().missing("this gateway has no micro-cache");
+            trial.figures().markMissing("this gateway has no micro-cache");
             return;
         }
-        try (Nginx nginx = list.asFile()) {
+        try (Nginx nginx = list.startNginx()) {
             MaxRateSearch gateway = list.search(3_000);
             MaxRateSearch peer = list.search(nginx, 6_000);
-            trial.rounds(_ -> {
+            trial.runRounds(_ -> {
                 PrometheusMetrics before = platform.metrics(ServiceName.GATEWAY);
-                double held = gateway.highestHeld();
+                double held = gateway.findHighestRate();
                 PrometheusMetrics grown = platform.metrics(ServiceName.GATEWAY).since(before);
-                trial.figures().add(HELD, held, peer.highestHeld());
+                trial.figures().add(HELD, held, peer.findHighestRate());
                 trial.figures().add(HITS, 100 * hits(grown) / grown.sum(REQUESTS));
                 gateway.addCost(HELD);
             });

@@ -59,12 +59,12 @@ public final class ProxyBenchmark implements Benchmark {
         // nginx workers may run as another user.
         folder.toFile().setExecutable(true, false);
         folder.toFile().setReadable(true, false);
-        try (Nginx origin = Nginx.origin(folder, ANSWER.getBytes(UTF_8))) {
+        try (Nginx origin = Nginx.startOrigin(folder, ANSWER.getBytes(UTF_8))) {
             String upstream = origin.address() + ";health=" + origin.address() + "/ready";
             TemporaryPlatform platform =
                     trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_PROPOSAL_SERVICE", upstream);
             try (Nginx nginx =
-                    Nginx.forwarding(platform.folder("nginx"), new byte[0], origin.address())) {
+                    Nginx.startProxy(platform.folder("nginx"), new byte[0], origin.address())) {
                 measure(trial, platform, origin, nginx);
             }
         }
@@ -77,29 +77,29 @@ public final class ProxyBenchmark implements Benchmark {
                         "gateway",
                         platform.gateway(),
                         platform.pids(ServiceName.GATEWAY).getFirst());
-        Side theirs = new Side("nginx", nginx.address(), nginx.worker());
+        Side theirs = new Side("nginx", nginx.address(), nginx.workerPid());
         pin(ours.pid(), PROXY_CORE);
         pin(theirs.pid(), PROXY_CORE);
-        pin(origin.worker(), OTHER_CORE);
+        pin(origin.workerPid(), OTHER_CORE);
         WarmUp.until(
                 () -> CompilerTime.of(List.of(ours.pid())),
                 trial.warmUpLimit(),
                 () -> Wrk.run(path(ours), CONNECTIONS, LOAD_TIME, OTHER_CORE));
-        trial.rounds(_ -> {
-            double[] ourResult = once(trial, ours);
-            double[] theirResult = once(trial, theirs);
+        trial.runRounds(_ -> {
+            double[] ourResult = measureSide(trial, ours);
+            double[] theirResult = measureSide(trial, theirs);
             trial.figures().add(RATE, ourResult[0], theirResult[0]);
             trial.figures().add(COST, ourResult[1], theirResult[1]);
         });
     }
 
     /** Returns requests per second, and CPU time per request in microseconds. */
-    private static double[] once(Trial trial, Side side) throws Exception {
+    private static double[] measureSide(Trial trial, Side side) throws Exception {
         Duration before = CpuTime.ofProcess(side.pid());
         Wrk.Count count = Wrk.run(path(side), CONNECTIONS, LOAD_TIME, OTHER_CORE);
         Duration used = CpuTime.ofProcess(side.pid()).minus(before);
         if (count.failed() > 0) {
-            trial.figures().missing(RATE, side.name() + " failed " + count.failed() + " requests");
+            trial.figures().markMissing(RATE, side.name() + " failed " + count.failed() + " requests");
         }
         double micros = used.toNanos() / 1e3 / count.requests();
         System.out.printf(

@@ -20,8 +20,8 @@ record WarmList(Trial trial, PlannedRequest request, String body) {
     static final Duration LOAD_TIME = Duration.ofSeconds(6);
     private static final double MAX_MILLIS = 100;
 
-    static WarmList in(Trial trial) {
-        Space space = trial.space();
+    static WarmList prepare(Trial trial) {
+        Space space = trial.createSpace();
         space.openProposals(PROPOSALS);
         String path = "/api/v1/proposals?spaceId=" + space.id() + "&limit=20";
         PlannedRequest list = PlannedRequest.get(path);
@@ -31,8 +31,8 @@ record WarmList(Trial trial, PlannedRequest request, String body) {
     }
 
     /** Starts an nginx that serves the same bytes as a file. */
-    Nginx asFile() throws IOException, InterruptedException, MissingToolException {
-        return Nginx.forwarding(
+    Nginx startNginx() throws IOException, InterruptedException, MissingToolException {
+        return Nginx.startProxy(
                 trial.platform().folder("nginx"),
                 body.getBytes(StandardCharsets.UTF_8),
                 trial.platform().service(ServiceName.PROPOSAL_SERVICE));

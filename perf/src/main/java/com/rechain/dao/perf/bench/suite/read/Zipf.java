@@ -8,23 +8,23 @@ import java.util.Random;
  * is proportional to 1/k. The same seed gives the same sequence.
  */
 final class Zipf {
-    private final double[] upTo;
+    private final double[] cumulativeWeights;
     private final Random random;
 
     Zipf(int items, long seed) {
-        upTo = new double[items];
+        cumulativeWeights = new double[items];
         double sum = 0;
         for (int k = 0; k < items; k++) {
             sum += 1.0 / (k + 1);
-            upTo[k] = sum;
+            cumulativeWeights[k] = sum;
         }
         random = new Random(seed);
     }
 
     /** Returns the index of a random item; 0 is the most popular. */
     int next() {
-        double drawn = random.nextDouble() * upTo[upTo.length - 1];
-        int found = Arrays.binarySearch(upTo, drawn);
-        return Math.min(upTo.length - 1, found < 0 ? -found - 1 : found + 1);
+        double drawn = random.nextDouble() * cumulativeWeights[cumulativeWeights.length - 1];
+        int found = Arrays.binarySearch(cumulativeWeights, drawn);
+        return Math.min(cumulativeWeights.length - 1, found < 0 ? -found - 1 : found + 1);
     }
 }

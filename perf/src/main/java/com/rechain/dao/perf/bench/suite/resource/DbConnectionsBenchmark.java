@@ -17,11 +17,11 @@ public final class DbConnectionsBenchmark implements Benchmark {
             Target.of("most connections, both servers", "").atMost(24);
 
     private static final double NORMAL_RATE = 1_000;
-    private static final double TOO_MUCH = 8_000;
+    private static final double OVERLOAD_RATE = 8_000;
     private static final Duration LOAD_TIME = Duration.ofSeconds(10);
 
     /** The benchmark's own connection, which reads the status and is not counted. */
-    private static final int OUR_OWN = 1;
+    private static final int OWN_CONNECTIONS = 1;
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -38,22 +38,22 @@ public final class DbConnectionsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(trial.space());
+        MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             Sql.on(platform.backing().primary()).execute("FLUSH STATUS");
             Sql.on(platform.backing().replica()).execute("FLUSH STATUS");
-            MeasuredLoad loaded = trial.load("mix", TOO_MUCH, LOAD_TIME, requests.mix(400));
-            long primary = mostUsed(platform.backing().primary());
-            long replica = mostUsed(platform.backing().replica());
+            MeasuredLoad loaded = trial.load("mix", OVERLOAD_RATE, LOAD_TIME, requests.mix(400));
+            long primary = maxUsedConnections(platform.backing().primary());
+            long replica = maxUsedConnections(platform.backing().replica());
             trial.figures().add(MAX_CONNECTIONS, (double) (primary + replica));
             trial.figures().note("primary %d, replica %d".formatted(primary, replica));
             trial.figures().note("answers: " + loaded.result().statuses());
         });
     }
 
-    private static long mostUsed(Database database) {
+    private static long maxUsedConnections(Database database) {
         String status = "SHOW GLOBAL STATUS LIKE 'Max_used_connections'";
-        return Sql.on(database).list(status, row -> row.getLong(2)).getFirst() - OUR_OWN;
+        return Sql.on(database).list(status, row -> row.getLong(2)).getFirst() - OWN_CONNECTIONS;
     }
 }

@@ -46,8 +46,8 @@ public final class FloodBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
-        Space space = trial.space();
-        List<SignedIn> all = space.members(MEMBERS + trial.roundCount() + 1);
+        Space space = trial.createSpace();
+        List<SignedIn> all = space.registerMembers(MEMBERS + trial.roundCount() + 1);
         List<SignedIn> members = all.subList(0, MEMBERS);
         List<UUID> proposals = space.openProposals(PROPOSALS);
         LongFunction<PlannedRequest> usual = usual(space, members, proposals);
@@ -58,7 +58,7 @@ public final class FloodBenchmark implements Benchmark {
                 LOAD_TIME,
                 n -> flood(n, members.get((int) (n % MEMBERS)), members, proposals));
         trial.load("warm-up", 2 * RATE, WARM_UP, usual);
-        trial.rounds(round -> {
+        trial.runRounds(round -> {
             SignedIn flooder = all.get(MEMBERS + round);
             MeasuredLoad quiet = trial.load("members alone", RATE, LOAD_TIME, usual);
             CompletableFuture<MeasuredLoad> flooding =

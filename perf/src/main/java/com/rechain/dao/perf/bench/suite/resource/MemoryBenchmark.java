@@ -34,9 +34,9 @@ public final class MemoryBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        MixedRequests requests = MixedRequests.of(trial.space());
+        MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(1_000, LOAD_TIME, requests.mix());
-        trial.rounds(number -> {
+        trial.runRounds(number -> {
             trial.load("mix", 1_000, LOAD_TIME, requests.mix());
             trial.figures().add(SUM, sum(trial, platform, number));
         });

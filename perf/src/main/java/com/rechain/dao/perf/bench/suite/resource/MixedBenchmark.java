@@ -43,14 +43,14 @@ public final class MixedBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         trial.start();
-        MixedRequests requests = MixedRequests.of(trial.space());
+        MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(NORMAL_RATE / 2.0, LOAD_TIME, requests.mostlyWrites());
         trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             MeasuredLoad usual = trial.load("mix", NORMAL_RATE, LOAD_TIME, requests.mix());
-            if (trial.figures().counts(BUSY, usual)) {
+            if (trial.figures().checkValid(BUSY, usual)) {
                 trial.figures().add(BUSY, 100 * usual.busy());
-                trial.figures().cost(BUSY, usual);
+                trial.figures().addCost(BUSY, usual);
                 trial.figures().note("CPU µs/request at 1,000/s: " + usual.breakdown());
             }
             highLoad(trial, requests);
@@ -63,14 +63,14 @@ public final class MixedBenchmark implements Benchmark {
         LoadResult result = loaded.result();
         if (!result.counts()) {
             trial.figures()
-                    .missing(
+                    .markMissing(
                             ANSWERED,
                             String.format(Locale.ROOT, "only %.0f/s were sent", result.sentRate()));
         }
         trial.figures().add(ANSWERED, result.goodput());
         trial.figures().add(FAILED, (double) result.failed());
         trial.figures().add(P99, result.millis(99));
-        trial.figures().cost(ANSWERED, loaded);
+        trial.figures().addCost(ANSWERED, loaded);
         trial.figures().note("CPU µs/request at 5,000/s: " + loaded.breakdown());
         if (result.failed() > 0) {
             trial.figures().note("answers at 5,000/s: " + result.statuses());

@@ -38,10 +38,10 @@ public final class ScalingBenchmark implements Benchmark {
     private static final double CORES = 0.15;
 
     /** Enough clients to keep an instance busy without triggering load shedding. */
-    private static final int CLIENTS_OF_AN_INSTANCE = 16;
+    private static final int CLIENTS_PER_INSTANCE = 16;
 
     private static final Duration WARM_UP = Duration.ofSeconds(30);
-    private static final Duration STRETCH = Duration.ofSeconds(10);
+    private static final Duration LOAD_TIME = Duration.ofSeconds(10);
 
     private record Kind(String name, ServiceName service) {
         Target target(int instances) {
@@ -70,8 +70,8 @@ public final class ScalingBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         CpuShares.require().close();
         trial.start(ScalingBenchmark::withAllInstances);
-        Space space = trial.space();
-        List<SignedIn> members = space.members(100);
+        Space space = trial.createSpace();
+        List<SignedIn> members = space.registerMembers(100);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(20));
         List<PlannedRequest> lists =
                 members.stream()
@@ -105,7 +105,7 @@ public final class ScalingBenchmark implements Benchmark {
             while (running.size() > count) {
                 running.removeLast().server().stop();
             }
-            rates.put(count, rates(trial, kind, running, plan));
+            rates.put(count, measureRates(trial, kind, running, plan));
         }
         for (int count : INSTANCES) {
             for (int round = 0; round < trial.roundCount(); round++) {
@@ -118,7 +118,7 @@ public final class ScalingBenchmark implements Benchmark {
         }
     }
 
-    private static List<Double> rates(
+    private static List<Double> measureRates(
             Trial trial,
             Kind kind,
             List<ServiceInstance> running,
@@ -126,8 +126,8 @@ public final class ScalingBenchmark implements Benchmark {
             throws Exception {
         try (CpuShares shares = CpuShares.require()) {
             limit(shares, running);
-            double _ = rate(trial, "settling", running.size(), STRETCH, plan);
-            return Stream.generate(() -> rate(trial, kind.name(), running.size(), STRETCH, plan))
+            double _ = rate(trial, "settling", running.size(), LOAD_TIME, plan);
+            return Stream.generate(() -> rate(trial, kind.name(), running.size(), LOAD_TIME, plan))
                     .limit(trial.roundCount())
                     .toList();
         }
@@ -144,7 +144,7 @@ public final class ScalingBenchmark implements Benchmark {
         MachineTicks machine = MachineTicks.now();
         CpuTime before = CpuTime.of(platform.processes());
         LoadResult result =
-                ClosedLoop.run(platform.gateway(), CLIENTS_OF_AN_INSTANCE * instances, time, plan);
+                ClosedLoop.run(platform.gateway(), CLIENTS_PER_INSTANCE * instances, time, plan);
         System.out.printf(
                 Locale.ROOT,
                 "    %s, %d running: %,.0f/s, %d failed, %.0f %% busy; %% of a core: %s%n",

@@ -45,7 +45,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         SeedLayout layout = SeededSessions.seed(stores, size);
         ApiClient anonymous = stores.anonymous().withAttempts(5);
         List<String> tokens =
-                each(
+                mapVoters(
                         voters,
                         n ->
                                 SeededSessions.refresh(
@@ -63,7 +63,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                 stores,
                 id,
                 endsAt,
-                each(
+                mapVoters(
                         voters,
                         n -> {
                             Credential credential =
@@ -84,21 +84,21 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     }
 
     /** Casts the voters' ballots, four at a time. Returns the ballots stored per second. */
-    double cast(List<Voter> some, LongAdder stored) {
+    double cast(List<Voter> batch, LongAdder stored) {
         long began = System.nanoTime();
         ApiClient anonymous = stores.anonymous().withAttempts(5);
         Parallel.map(
-                some,
-                one -> {
+                batch,
+                voter -> {
                     Reply reply =
                             anonymous
-                                    .as(one.token)
-                                    .put(path("/ballot"), Map.of("encrypted", one.ballot))
+                                    .as(voter.token)
+                                    .put(path("/ballot"), Map.of("encrypted", voter.ballot))
                                     .orFail();
                     stored.increment();
                     return reply;
                 });
-        return some.size() * 1e9 / (System.nanoTime() - began);
+        return batch.size() * 1e9 / (System.nanoTime() - began);
     }
 
     /** Invalid ballots that select two options. Only their last proof fails verification. */
@@ -111,20 +111,20 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                                 .text("election"));
         return voters.stream()
                 .limit(count)
-                .map(one ->
+                .map(voter ->
                         request(
-                                one,
+                                voter,
                                 EncryptedBallot.encrypt(
-                                        election, one.credential, List.of(List.of(1, 1, 0)))))
+                                        election, voter.credential, List.of(List.of(1, 1, 0)))))
                 .toList();
     }
 
     /** Ends the vote now, in the database. Returns the seconds until the result is readable. */
     double close() {
-        String which = " = UTC_TIMESTAMP(6) WHERE proposal_id = ?";
+        String setToNow = " = UTC_TIMESTAMP(6) WHERE proposal_id = ?";
         long began = System.nanoTime();
-        stores.sql(Schema.VOTING).update("UPDATE box SET ends_at" + which, id);
-        stores.sql(Schema.VOTING).update("UPDATE secret_election SET due_at" + which, id);
+        stores.sql(Schema.VOTING).update("UPDATE box SET ends_at" + setToNow, id);
+        stores.sql(Schema.VOTING).update("UPDATE secret_election SET due_at" + setToNow, id);
         awaitResult();
         return (System.nanoTime() - began) / 1e9;
     }
@@ -136,7 +136,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     }
 
     /** Waits for the result and returns the number of counted ballots. */
-    long counted() {
+    long awaitBallotCount() {
         awaitResult();
         return stores.anonymous().get(path("/tally")).orFail().json().required("ballots").asLong();
     }
@@ -146,7 +146,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     }
 
     /** Downloads the archive and extracts {@code election.bel}, which belenios-tool reads. */
-    Path publicData(Path folder) throws IOException {
+    Path downloadElectionFile(Path folder) throws IOException {
         Path file = Files.createDirectories(folder).resolve("election.bel");
         URL archive = stores.gateway().resolve(path("/ballots/export/archive")).toURL();
         try (ZipInputStream zip = new ZipInputStream(archive.openStream())) {
@@ -185,7 +185,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                 endsAt.toString());
     }
 
-    private static <T> List<T> each(int voters, IntFunction<T> ofVoter) {
+    private static <T> List<T> mapVoters(int voters, IntFunction<T> ofVoter) {
         return Parallel.map(IntStream.range(0, voters).boxed().toList(), ofVoter::apply);
     }
 }

@@ -49,7 +49,7 @@ public final class LastMinuteBenchmark implements Benchmark {
                         ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S");
         BenchElection election = BenchElection.open(platform.databases(), EARLY + LATE, LENGTH);
         Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
-        BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
+        BallotRequests open = new BallotRequests(space.registerMembers(20), space.openProposals(10));
         election.cast(election.voters().subList(LATE, LATE + EARLY), new LongAdder());
         trial.load("warm-up", OPEN_RATE, untilRush(election).minus(RUSH), open::next);
         Thread.sleep(untilRush(election));
@@ -62,7 +62,7 @@ public final class LastMinuteBenchmark implements Benchmark {
         trial.figures().add(OPEN, beside.join().millis(99));
         trial.figures().add(WAITED, rush.millis(99));
         trial.figures().add(LIMITED, rush.statuses().getOrDefault(429, 0L));
-        trial.figures().add(MISSED, EARLY + LATE - election.counted());
+        trial.figures().add(MISSED, EARLY + LATE - election.awaitBallotCount());
     }
 
     private static Duration untilRush(BenchElection election) {

@@ -59,7 +59,7 @@ public final class SecretBenchmark implements Benchmark {
         BenchElection election =
                 BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
         Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
-        BallotRequests open = new BallotRequests(space.members(20), space.openProposals(10));
+        BallotRequests open = new BallotRequests(space.registerMembers(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
         LongFunction<PlannedRequest> falseProofs = n -> forged.get((int) (n % forged.size()));
         IntFunction<List<BenchElection.Voter>> part =
@@ -71,32 +71,32 @@ public final class SecretBenchmark implements Benchmark {
         election.cast(part.apply(0), new LongAdder());
         trial.warmUp(OPEN_RATE * 4, LOAD_TIME, open::next);
         trial.warmUp(FLOOD_RATE, LOAD_TIME, falseProofs);
-        trial.rounds(round -> {
+        trial.runRounds(round -> {
             List<BenchElection.Voter> voters = part.apply(round);
             int third = voters.size() / 3;
             trial.figures().add(VOTES, election.cast(voters.subList(0, third), new LongAdder()));
-            openVotes(trial, ALONE, open);
+            measureOpenVotes(trial, ALONE, open);
             CompletableFuture<MeasuredLoad> flood =
                     CompletableFuture.supplyAsync(
                             () -> trial.load("false proofs", FLOOD_RATE, LOAD_TIME, falseProofs));
-            openVotes(trial, FLOODED, open);
+            measureOpenVotes(trial, FLOODED, open);
             flood.join();
             LongAdder stored = new LongAdder();
             long began = System.nanoTime();
             CompletableFuture<Double> rest =
                     CompletableFuture.supplyAsync(
                             () -> election.cast(voters.subList(third, voters.size()), stored));
-            openVotes(trial, BESIDE, open);
+            measureOpenVotes(trial, BESIDE, open);
             trial.figures().add(YIELDING, stored.sum() * 1e9 / (System.nanoTime() - began));
             rest.join();
         });
         trial.figures().add(CLOSING, election.close());
-        verify(trial, election.publicData(platform.folder("election")));
+        verify(trial, election.downloadElectionFile(platform.folder("election")));
     }
 
-    private static void openVotes(Trial trial, Target target, BallotRequests open) {
+    private static void measureOpenVotes(Trial trial, Target target, BallotRequests open) {
         MeasuredLoad load = trial.load("open votes", OPEN_RATE, LOAD_TIME, open::next);
-        if (trial.figures().counts(target, load)) {
+        if (trial.figures().checkValid(target, load)) {
             trial.figures().add(target, load.millis(99));
         }
     }
@@ -104,7 +104,7 @@ public final class SecretBenchmark implements Benchmark {
     private static void verify(Trial trial, Path file) throws IOException, InterruptedException {
         double ours =
                 BenchElection.VOTERS
-                        / new VerifierRun(file, "10,000 ballots").ofOurJar(trial.root());
+                        / new VerifierRun(file, "10,000 ballots").timeOurJar(trial.root());
         if (Files.isExecutable(TOOL)) {
             trial.figures()
                     .add(
@@ -112,7 +112,7 @@ public final class SecretBenchmark implements Benchmark {
                             ours,
                             BenchElection.VOTERS
                                     / new VerifierRun(file, "all checks passed")
-                                            .of(TOOL.toString(), "election", "verify"));
+                                            .time(TOOL.toString(), "election", "verify"));
         } else {
             trial.figures().add(VERIFIED, ours);
             trial.figures()

@@ -28,9 +28,9 @@ public final class LoginBenchmark implements Benchmark {
     private static final Target P99 = Target.of("p99 at 10/s", "ms").atMost(90);
     private static final Target THROUGHPUT =
             Target.of("sign-ins during a flood", "/s").ratioAtLeast(0.85);
-    private static final Target TURNED_AWAY =
+    private static final Target REFUSAL_P99 =
             Target.of("p99 of 429 during a flood", "ms").atMost(20);
-    private static final Target OTHERS =
+    private static final Target LISTS_P99 =
             Target.of("p99 of lists during a flood", "ms").ratioAtMost(2);
 
     private static final int MEMBERS = 100;
@@ -55,22 +55,22 @@ public final class LoginBenchmark implements Benchmark {
                 P50,
                 P99,
                 THROUGHPUT,
-                TURNED_AWAY,
-                OTHERS);
+                REFUSAL_P99,
+                LISTS_P99);
     }
 
     @Override
     public void measure(Trial trial) throws Exception {
         trial.start();
-        Space space = trial.space();
-        LongFunction<PlannedRequest> logins = logins(space.members(MEMBERS));
+        Space space = trial.createSpace();
+        LongFunction<PlannedRequest> logins = logins(space.registerMembers(MEMBERS));
         space.openProposals(20);
         PlannedRequest list =
                 PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
         RawHashes raw = new RawHashes();
         trial.warmUp(500, CALM, _ -> list);
         trial.warmUp(25, CALM, logins);
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             Histogram hashes = raw.measure(HASHING);
             Histogram paced = raw.measure(CALM, Duration.ofSeconds(1).dividedBy(CALM_RATE));
             System.out.printf(
@@ -79,21 +79,21 @@ public final class LoginBenchmark implements Benchmark {
                     CALM_RATE,
                     millis(hashes, 50),
                     hashes.getTotalCount() / (double) HASHING.toSeconds());
-            calm(trial, logins, paced);
-            flood(trial, logins, list, hashes);
+            measureCalm(trial, logins, paced);
+            measureFlood(trial, logins, list, hashes);
         });
     }
 
-    private static void calm(Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
+    private static void measureCalm(Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
         MeasuredLoad loaded = trial.load("logins", CALM_RATE, CALM, logins);
-        if (trial.figures().counts(P50, loaded) && trial.figures().counts(P99, loaded)) {
+        if (trial.figures().checkValid(P50, loaded) && trial.figures().checkValid(P99, loaded)) {
             trial.figures().add(P50, loaded.millis(50), millis(hashes, 50));
             trial.figures().add(P99, loaded.millis(99));
-            trial.figures().cost(P50, loaded);
+            trial.figures().addCost(P50, loaded);
         }
     }
 
-    private static void flood(
+    private static void measureFlood(
             Trial trial,
             LongFunction<PlannedRequest> logins,
             PlannedRequest list,
@@ -114,20 +114,20 @@ public final class LoginBenchmark implements Benchmark {
         double seconds = flooded.result().took().toNanos() / 1e9;
         figures.add(
                 THROUGHPUT, done / seconds, hashes.getTotalCount() / (double) HASHING.toSeconds());
-        figures.add(TURNED_AWAY, millis(login.latency(429), 99));
+        figures.add(REFUSAL_P99, millis(login.latency(429), 99));
         figures.note("sign-ins during a flood by status: " + login.statuses());
-        if (trial.figures().counts(OTHERS, quiet)) {
-            figures.add(OTHERS, flooded.result().kind("list").millis(99), quiet.millis(99));
+        if (trial.figures().checkValid(LISTS_P99, quiet)) {
+            figures.add(LISTS_P99, flooded.result().kind("list").millis(99), quiet.millis(99));
         }
     }
 
     private static void checkStatuses(FigureCollector figures, ResponseStatistics login) {
         Map<Integer, Long> statuses = login.statuses();
         if (!Set.of(200, 429).containsAll(statuses.keySet())) {
-            figures.missing(THROUGHPUT, "sign-ins got the statuses " + statuses);
+            figures.markMissing(THROUGHPUT, "sign-ins got the statuses " + statuses);
         }
         if (!statuses.containsKey(429)) {
-            figures.missing(TURNED_AWAY, "no sign-in was refused");
+            figures.markMissing(REFUSAL_P99, "no sign-in was refused");
         }
     }
 

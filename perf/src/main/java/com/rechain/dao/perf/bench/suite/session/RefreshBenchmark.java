@@ -71,15 +71,15 @@ public final class RefreshBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.space();
+        Space space = trial.createSpace();
         Sessions sessions = new Sessions();
-        for (SignedIn member : space.members(SESSIONS)) {
+        for (SignedIn member : space.registerMembers(SESSIONS)) {
             sessions.keep(setCookie(platform, member));
         }
         trial.warmUp(RATE, LOAD_TIME, _ -> sessions.next());
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             MeasuredLoad loaded = trial.load("refresh", RATE, LOAD_TIME, _ -> sessions.next());
-            trial.figures().latency(P50, P99, loaded, null);
+            trial.figures().addLatency(P50, P99, loaded, null);
         });
     }
 

@@ -38,7 +38,7 @@ record BenchToken(DemoToken contract, int holders) {
     /** Sends transactions that pass the first {@code count} holders and a value for each. */
     private void send(String function, int count, Function<Integer, ?> value) {
         String sender = Signer.demo(0).address();
-        for (List<Integer> some :
+        for (List<Integer> batch :
                 IntStream.range(0, count)
                         .boxed()
                         .gather(Gatherers.windowFixed(HOLDERS_PER_BLOCK))
@@ -46,8 +46,8 @@ record BenchToken(DemoToken contract, int holders) {
             String data =
                     Encoding.call(
                             function,
-                            some.stream().map(BenchToken::address).toList(),
-                            some.stream().map(value).toList());
+                            batch.stream().map(BenchToken::address).toList(),
+                            batch.stream().map(value).toList());
             Map<String, String> call =
                     Map.of("from", sender, "to", contract.address(), "data", data, "gas", GAS);
             JsonNode receipt = contract.chain().rpc("eth_sendTransactionSync", call);

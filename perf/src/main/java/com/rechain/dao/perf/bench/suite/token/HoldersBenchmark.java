@@ -73,18 +73,18 @@ public final class HoldersBenchmark implements Benchmark {
             BenchToken few = BenchToken.mint(anvil.chain(), FEW);
             BenchToken many = BenchToken.mint(anvil.chain(), MANY);
             TemporaryPlatform platform = trial.start(settings -> settings.withChain(anvil));
-            compare(trial, found(platform, few), found(platform, many));
+            compare(trial, foundCommunity(platform, few), foundCommunity(platform, many));
         }
     }
 
     private static void compare(Trial trial, Community few, Community many) throws Exception {
         TemporaryPlatform platform = trial.platform();
         trial.figures().add(FOUNDING, many, few, Community::foundingSeconds);
-        Heaps ofFew = heaps(platform, few);
-        Heaps ofMany = heaps(platform, many);
+        Heaps ofFew = measureHeaps(platform, few);
+        Heaps ofMany = measureHeaps(platform, many);
         trial.figures().add(VOTING_HEAP, ofMany, ofFew, Heaps::voting);
         trial.figures().add(USER_HEAP, ofMany, ofFew, Heaps::users);
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             Times peer = freeze(platform, few, POLL, () -> {});
             Times ours = freeze(platform, many, POLL, () -> {});
             trial.figures().add(OPENING, ours, peer, Times::seconds);
@@ -92,15 +92,15 @@ public final class HoldersBenchmark implements Benchmark {
         });
     }
 
-    private static Community found(TemporaryPlatform platform, BenchToken token) {
+    private static Community foundCommunity(TemporaryPlatform platform, BenchToken token) {
         System.out.printf("  finding %d holders%n", token.holders());
         long began = System.nanoTime();
         Space space =
-                Space.ofToken(platform.anonymous(), "holders-" + token.holders(), token.contract());
+                Space.createForToken(platform.anonymous(), "holders-" + token.holders(), token.contract());
         return new Community(token, space, (System.nanoTime() - began) / 1e9);
     }
 
-    private static Heaps heaps(TemporaryPlatform platform, Community community) throws Exception {
+    private static Heaps measureHeaps(TemporaryPlatform platform, Community community) throws Exception {
         LiveHeap voting = new LiveHeap(platform.pids(ServiceName.VOTING_SERVICE).getFirst());
         LiveHeap users = new LiveHeap(platform.pids(ServiceName.USER_SERVICE).getFirst());
         freeze(platform, community, SAMPLE, () -> List.of(voting, users).forEach(LiveHeap::sample));

@@ -25,7 +25,7 @@ final class SignedBallots {
     private final Queue<PlannedRequest> signed = new ArrayDeque<>();
     private final List<Ballot> unsigned = new ArrayList<>();
     private final Space space;
-    private final ApiClient anyone;
+    private final ApiClient anonymous;
     private final List<Signer> holders;
 
     /** @param typedData the EIP-712 data to sign, one per option */
@@ -33,9 +33,9 @@ final class SignedBallots {
 
     private record Ballot(Vote vote, int holder, int revision) {}
 
-    SignedBallots(Space space, ApiClient anyone, List<Signer> holders) {
+    SignedBallots(Space space, ApiClient anonymous, List<Signer> holders) {
         this.space = space;
-        this.anyone = anyone;
+        this.anonymous = anonymous;
         this.holders = holders;
     }
 
@@ -66,7 +66,7 @@ final class SignedBallots {
     private JsonNode typedData(String path, int choice) {
         Map<String, Object> ballot =
                 Map.of("voter", holders.getFirst().address(), "choice", choice);
-        return anyone.post(path + "/typed-data", ballot).orFail().json().path("typedData");
+        return anonymous.post(path + "/typed-data", ballot).orFail().json().path("typedData");
     }
 
     private PlannedRequest sign(Ballot ballot) {

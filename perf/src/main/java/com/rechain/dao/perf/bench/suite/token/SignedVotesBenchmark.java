@@ -53,15 +53,15 @@ public final class SignedVotesBenchmark implements Benchmark {
             token.mint(
                     holders.stream()
                             .collect(Collectors.toMap(Signer::address, _ -> DemoToken.whole(10))));
-            ApiClient anyone = trial.start(settings -> settings.withChain(anvil)).anonymous();
+            ApiClient anonymous = trial.start(settings -> settings.withChain(anvil)).anonymous();
             SignedBallots signed =
-                    new SignedBallots(Space.ofToken(anyone, "holders", token), anyone, holders);
+                    new SignedBallots(Space.createForToken(anonymous, "holders", token), anonymous, holders);
             signed.prepare((long) VOTERS * PROPOSALS);
-            Space club = trial.space();
+            Space club = trial.createSpace();
             compare(
                     trial,
                     signed,
-                    new BallotRequests(club.members(VOTERS), club.openProposals(PROPOSALS)));
+                    new BallotRequests(club.registerMembers(VOTERS), club.openProposals(PROPOSALS)));
         }
     }
 
@@ -83,8 +83,8 @@ public final class SignedVotesBenchmark implements Benchmark {
                 () -> both.accept(400));
         MaxRateSearch ours = search(trial, "signed", signed::next).preparedBy(signed::prepare);
         MaxRateSearch peer = search(trial, "ordinary", ordinary::next);
-        trial.rounds(_ -> {
-            trial.figures().add(HELD, ours.highestHeld(), peer.highestHeld());
+        trial.runRounds(_ -> {
+            trial.figures().add(HELD, ours.findHighestRate(), peer.findHighestRate());
             ours.addCost(HELD);
         });
     }

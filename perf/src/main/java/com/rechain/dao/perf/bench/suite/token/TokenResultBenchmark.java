@@ -60,9 +60,9 @@ public final class TokenResultBenchmark implements Benchmark {
                             .collect(
                                     Collectors.toMap(
                                             Signer::address, _ -> DemoToken.whole(TOKENS_EACH))));
-            ApiClient anyone =
+            ApiClient anonymous =
                     trial.start(settings -> settings.withChain(anvil)).anonymous().withAttempts(5);
-            Space space = Space.ofToken(anyone, "holders", token);
+            Space space = Space.createForToken(anonymous, "holders", token);
             System.out.println("  signing the holders in");
             List<Holder> holders =
                     Parallel.map(
@@ -71,8 +71,8 @@ public final class TokenResultBenchmark implements Benchmark {
                                     new Holder(
                                             wallets.get(n),
                                             n % 3,
-                                            SignedIn.withWallet(anyone, wallets.get(n)).api()));
-            trial.rounds(_ -> {
+                                            SignedIn.withWallet(anonymous, wallets.get(n)).api()));
+            trial.runRounds(_ -> {
                 double open = secondsToResult(space, holders, false);
                 trial.figures().add(RESULT, secondsToResult(space, holders, true), open);
             });

@@ -23,7 +23,7 @@ final class PictureUploads {
     private final String path;
     private final List<SignedIn> members;
     private final List<byte[]> pictures;
-    private final AtomicLong made = new AtomicLong();
+    private final AtomicLong nextNumber = new AtomicLong();
 
     /**
      * @param draw makes a picture from a seed
@@ -36,7 +36,7 @@ final class PictureUploads {
 
     /** The next file. */
     byte[] file() {
-        return file(made.getAndIncrement());
+        return file(nextNumber.getAndIncrement());
     }
 
     /**
@@ -45,13 +45,13 @@ final class PictureUploads {
      * @param ignored the request's number within its load
      */
     PlannedRequest next(long ignored) {
-        long number = made.getAndIncrement();
+        long number = nextNumber.getAndIncrement();
         return PlannedRequest.upload(path, member(number).accessToken(), TYPE, file(number));
     }
 
     /** Uploads the next file and waits for the answer. */
     void send() {
-        long number = made.getAndIncrement();
+        long number = nextNumber.getAndIncrement();
         member(number)
                 .api()
                 .withAttempts(ATTEMPTS)

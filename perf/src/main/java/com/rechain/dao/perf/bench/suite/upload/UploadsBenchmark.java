@@ -41,7 +41,7 @@ public final class UploadsBenchmark implements Benchmark {
     private static final Duration LOAD_TIME = Duration.ofSeconds(20);
     private static final Duration WARM_UP = Duration.ofSeconds(10);
     // The first warm-up rates. They are low because a cold service is easily overloaded.
-    private static final int[] COLD = {50, 150};
+    private static final int[] COLD_RATES = {50, 150};
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -67,13 +67,13 @@ public final class UploadsBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.space();
-        List<SignedIn> members = space.members(MEMBERS);
+        Space space = trial.createSpace();
+        List<SignedIn> members = space.registerMembers(MEMBERS);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
         PictureUploads shrunken = new PictureUploads(space.id(), members, Photographs::shrunken);
         PictureUploads originals = new PictureUploads(space.id(), members, Photographs::original);
         Optional<ImageMagick> peer = peer(trial, platform);
-        for (int rate : COLD) {
+        for (int rate : COLD_RATES) {
             trial.load("warm-up", rate, WARM_UP, ballots::next);
         }
         trial.warmUp(VOTE_RATE, WARM_UP, ballots::next);
@@ -83,7 +83,7 @@ public final class UploadsBenchmark implements Benchmark {
             uploaders.stop();
         }
         trial.warmUp(SHRUNKEN_RATE, WARM_UP, n -> (n % 5 == 0 ? originals : shrunken).next(n));
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             upload(trial, SHRUNKEN, SHRUNKEN_RATE, shrunken, peer);
             upload(trial, ORIGINAL, ORIGINAL_RATE, originals, peer);
             vote(trial, ballots, shrunken);
@@ -110,7 +110,7 @@ public final class UploadsBenchmark implements Benchmark {
         Duration time = Duration.ofMillis(Math.round(PICTURES / rate * 1e3));
         String name = target == ORIGINAL ? "originals" : "pictures from the web app";
         MeasuredLoad loaded = trial.load(name, rate, time, pictures::next);
-        if (!trial.figures().counts(target, loaded)) {
+        if (!trial.figures().checkValid(target, loaded)) {
             return;
         }
         double p99 = loaded.millis(99);

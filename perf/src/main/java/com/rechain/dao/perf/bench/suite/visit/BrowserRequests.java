@@ -46,7 +46,7 @@ record BrowserRequests(Person person, Visitors.Group space, UUID proposal, List<
                     Map.of("Cookie", person.cookie(), "Sec-Fetch-Site", "same-origin");
             return new PlannedRequest("POST", path, headers, "")
                     .andThen(response -> {
-                        person.refreshed(response.header("Set-Cookie"), response.body());
+                        person.storeTokens(response.header("Set-Cookie"), response.body());
                         answered.accept(response);
                     });
         }

@@ -15,18 +15,18 @@ import java.util.function.LongFunction;
 /** Simulates people who browse the platform. Connections stay open between loads. */
 final class Crowd implements AutoCloseable {
     static final Duration ROUND = Duration.ofSeconds(20);
-    static final int FIRST = 300;
+    static final int INITIAL_PEOPLE = 300;
 
     private static final Duration EVENING = Duration.ofMinutes(1);
 
     /** How long to wait for responses and retries after the evening load ends. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration DRAIN_TIME = Duration.ofMinutes(1);
 
     /** How long a stream stays open. A quarter of pages open one, so 20 % of people have one. */
-    private static final Duration WATCHED = Duration.ofSeconds(24);
+    private static final Duration STREAM_LIFETIME = Duration.ofSeconds(24);
 
-    private static final Duration STRETCH = Duration.ofSeconds(10);
-    private static final double BUSY = 0.9;
+    private static final Duration WARM_UP_STEP = Duration.ofSeconds(10);
+    private static final double TARGET_UTILIZATION = 0.9;
     private static final double GROWTH = 1.25;
     private static final double OVERLOADED_MILLIS = 2_000;
 
@@ -53,7 +53,7 @@ final class Crowd implements AutoCloseable {
         return platform;
     }
 
-    void follow(VisitScript other) {
+    void useScript(VisitScript other) {
         script = other;
     }
 
@@ -63,24 +63,24 @@ final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Ramps the number of people up to {@code most} while the machine keeps up. Returns an estimate
+     * Ramps the number of people up to {@code max} while the machine keeps up. Returns an estimate
      * of how many people it can serve.
      */
-    int warmUp(int first, int most, Duration time) {
+    int warmUp(int first, int max, Duration time) {
         long end = System.nanoTime() + time.toNanos();
-        int people = Math.min(first, most);
-        double bearable;
+        int people = Math.min(first, max);
+        double capacity;
         do {
-            Round round = visit("warm-up", people, STRETCH);
+            Round round = visit("warm-up", people, WARM_UP_STEP);
             // Discount half of the JIT compilers' CPU time, because they yield to requests.
-            bearable = people * BUSY / (round.load().busy() * (1 - round.load().compiling() / 2));
+            capacity = people * TARGET_UTILIZATION / (round.load().busy() * (1 - round.load().compiling() / 2));
             double next =
                     round.outcomes().highestP95() > OVERLOADED_MILLIS
                             ? people * 0.7
-                            : Math.min(bearable, people * GROWTH);
-            people = Math.clamp((int) next, Math.min(FIRST, most), most);
-        } while (end - System.nanoTime() > STRETCH.toNanos());
-        return (int) bearable;
+                            : Math.min(capacity, people * GROWTH);
+            people = Math.clamp((int) next, Math.min(INITIAL_PEOPLE, max), max);
+        } while (end - System.nanoTime() > WARM_UP_STEP.toNanos());
+        return (int) capacity;
     }
 
     /** Runs the load of {@code count} people. If fewer exist, each opens pages more often. */
@@ -103,20 +103,20 @@ final class Crowd implements AutoCloseable {
                 time,
                 outcomes,
                 n -> {
-                    beside.apply(n).forEach(generator::follow);
+                    beside.apply(n).forEach(generator::sendExtra);
                     return visits.page(opened++);
                 });
     }
 
     /** Runs a one-minute peak: all people open a new vote from its mail, on new connections. */
-    Round evening() {
-        leave();
+    Round runEvening() {
+        disconnectAll();
         List<Person> people = people(Visitors.PEOPLE);
         UUID vote = visitors.callVote(platform.anonymous());
         Outcomes outcomes = new Outcomes();
         Visits visits = new Visits(people, script, generator, outcomes);
         visits.repeatRefusals();
-        generator.awaitResponsesFor(PATIENCE);
+        generator.awaitResponsesFor(DRAIN_TIME);
         Round round =
                 round(
                         "evening",
@@ -127,12 +127,12 @@ final class Crowd implements AutoCloseable {
                             generator.connectOne();
                             return visits.fromMail(n, visitors.everyone(), vote);
                         });
-        leave();
+        disconnectAll();
         return round;
     }
 
     /** Closes all connections. The next load opens new ones. */
-    void leave() {
+    void disconnectAll() {
         generator.close();
         generator = generator();
         connected = 0;
@@ -145,9 +145,9 @@ final class Crowd implements AutoCloseable {
 
     private OpenLoop generator() {
         OpenLoop loop = new OpenLoop(platform.gateway());
-        loop.relax();
+        loop.allowLateSends();
         loop.neverQueue();
-        loop.watchStreamsFor(WATCHED);
+        loop.watchStreamsFor(STREAM_LIFETIME);
         return loop;
     }
 

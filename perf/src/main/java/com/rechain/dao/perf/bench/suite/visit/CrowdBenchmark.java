@@ -76,7 +76,7 @@ public final class CrowdBenchmark implements Benchmark {
         try (Crowd crowd = new Crowd(trial, trial.start(), VisitScript.today(trial.root()))) {
             OwnersTargets owners = new OwnersTargets(trial, crowd);
             crowd.warmUp(
-                    Crowd.FIRST,
+                    Crowd.INITIAL_PEOPLE,
                     Visitors.PEOPLE,
                     Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
             PageCosts costs = new PageCosts(crowd.platform());
@@ -85,16 +85,16 @@ public final class CrowdBenchmark implements Benchmark {
                 costs.of(last, Visitors.PEOPLE).write(trial.root().resolve(VisitCost.MEASURED));
                 figures.note("for ./dao perf capacity --cost: " + VisitCost.MEASURED);
             }
-            trial.rounds(_ -> usual(crowd, figures));
-            owners.underTheCrowd();
+            trial.runRounds(_ -> usual(crowd, figures));
+            owners.measureUnderCrowd();
 
-            Outcomes evening = crowd.evening().outcomes();
+            Outcomes evening = crowd.runEvening().outcomes();
             figures.add(STORED, evening.served(Outcomes.VOTE));
             figures.add(EVENING_P95, evening.highestP95());
             figures.add(REPEATED, evening.repetitions());
 
             overload(crowd, figures);
-            owners.atTheLimit();
+            owners.measureLimits();
         }
     }
 
@@ -103,23 +103,23 @@ public final class CrowdBenchmark implements Benchmark {
         figures.add(P95, round.outcomes().highestP95());
         figures.add(ERRORS, round.outcomes().errorCount());
         figures.add(BUSY, round.percentBusy());
-        figures.cost(BUSY, round.load());
+        figures.addCost(BUSY, round.load());
         figures.add(CPU, round.millisPerPage());
     }
 
     private static void overload(Crowd crowd, FigureCollector figures) {
-        int borne = borne(crowd);
-        figures.add(BEST, Visits.rate(borne));
+        int capacity = borne(crowd);
+        figures.add(BEST, Visits.rate(capacity));
 
-        Outcomes twice = crowd.visit("twice that", 2 * borne, Crowd.ROUND).outcomes();
+        Outcomes twice = crowd.visit("twice that", 2 * capacity, Crowd.ROUND).outcomes();
         figures.add(
-                SERVED, 100 * twice.servedPages() / (Visits.rate(borne) * Crowd.ROUND.toSeconds()));
+                SERVED, 100 * twice.servedPages() / (Visits.rate(capacity) * Crowd.ROUND.toSeconds()));
         figures.add(REFUSAL, twice.slowestRefusalMillis());
         figures.add(UNANSWERED, twice.otherErrors());
         figures.add(REFUSED_PAGES, 100 * twice.failedShare(Visits.PAGES));
         figures.add(REFUSED_BALLOTS, 100 * twice.failedShare(List.of(Outcomes.VOTE)));
 
-        int usual = Math.min(Visitors.PEOPLE, (int) (0.7 * borne));
+        int usual = Math.min(Visitors.PEOPLE, (int) (0.7 * capacity));
         Round _ = crowd.visit("recovering", usual, RECOVERY);
         Outcomes after = crowd.visit("afterwards", usual, RECOVERY).outcomes();
         figures.add(P95_AFTER, after.highestP95());
@@ -130,16 +130,16 @@ public final class CrowdBenchmark implements Benchmark {
     private static int borne(Crowd crowd) {
         int people = Visitors.PEOPLE;
         Round _ = crowd.visit("arriving", people, RECOVERY);
-        boolean rises = bears(crowd, people);
+        boolean rises = canServe(crowd, people);
         int next = people;
         do {
             people = next;
             next = (int) (rises ? people * STEP : people / STEP);
-        } while (next > Crowd.FIRST && bears(crowd, next) == rises);
+        } while (next > Crowd.INITIAL_PEOPLE && canServe(crowd, next) == rises);
         return rises ? people : next;
     }
 
-    private static boolean bears(Crowd crowd, int people) {
+    private static boolean canServe(Crowd crowd, int people) {
         Outcomes outcomes = crowd.visit("searching", people, RECOVERY).outcomes();
         return outcomes.errors().isEmpty() && outcomes.highestP95() < 1_000;
     }

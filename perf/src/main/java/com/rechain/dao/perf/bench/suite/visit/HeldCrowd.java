@@ -24,7 +24,7 @@ public final class HeldCrowd implements Benchmark {
             """;
 
     private final boolean isReleased;
-    private int people = Crowd.FIRST;
+    private int people = Crowd.INITIAL_PEOPLE;
 
     /** @param isReleased true to run the released build instead of the current one */
     public HeldCrowd(boolean isReleased) {
@@ -52,7 +52,7 @@ public final class HeldCrowd implements Benchmark {
             String line = "";
             while (line != null && !line.strip().equals("quit")) {
                 try {
-                    obey(line.strip().split("\\s+", -1), trial, crowd);
+                    execute(line.strip().split("\\s+", -1), trial, crowd);
                 } catch (IOException | IllegalArgumentException e) {
                     System.out.println("  not understood: " + e.getMessage());
                 }
@@ -61,7 +61,7 @@ public final class HeldCrowd implements Benchmark {
         }
     }
 
-    private void obey(String[] words, Trial trial, Crowd crowd) throws Exception {
+    private void execute(String[] words, Trial trial, Crowd crowd) throws Exception {
         String last = words[words.length - 1];
         switch (words[0]) {
             case "" -> crowd.visit("holding", people, Crowd.ROUND);
@@ -70,9 +70,9 @@ public final class HeldCrowd implements Benchmark {
                             Math.min(
                                     count(last),
                                     crowd.warmUp(people, count(last), Duration.ofMinutes(1)));
-            case "script" -> crowd.follow(VisitScript.read(trial.root(), last));
-            case "evening" -> crowd.evening();
-            case "rounds" -> trial.rounds(_ -> crowd.visit("holding", people, Crowd.ROUND));
+            case "script" -> crowd.useScript(VisitScript.read(trial.root(), last));
+            case "evening" -> crowd.runEvening();
+            case "rounds" -> trial.runRounds(_ -> crowd.visit("holding", people, Crowd.ROUND));
             default -> {
                 people = count(last);
                 crowd.visit("holding", people, Crowd.ROUND);

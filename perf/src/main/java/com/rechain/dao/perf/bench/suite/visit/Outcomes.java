@@ -48,7 +48,7 @@ final class Outcomes {
     }
 
     /** Describes errors, refusals and retries by route; empty if there were none. */
-    String troubles() {
+    String errorSummary() {
         return (errors.isEmpty() ? "" : "; errors " + errors)
                 + (slowestRefusals.isEmpty()
                         ? ""

@@ -40,9 +40,9 @@ final class OwnersTargets {
             List.of(HEALTH, LOGIN, LIST, VOTE, UPLOAD, RATE, CONNECTIONS, HITS, ERRORS, MEMORY);
 
     private static final Duration PROBED = Duration.ofMinutes(1);
-    private static final int PAGES_OF_A_SECOND = (int) Visits.rate(Visitors.PEOPLE);
-    private static final int SECONDS_FOR_AN_UPLOAD = 3;
-    private static final int REQUESTS_FOR_A_BALLOT = 10;
+    private static final int PAGES_PER_SECOND = (int) Visits.rate(Visitors.PEOPLE);
+    private static final int SECONDS_PER_UPLOAD = 3;
+    private static final int REQUESTS_PER_BALLOT = 10;
     private static final double MAX_MILLIS = 300;
     private static final String BALLOT = "PUT /api/v1/proposals/{proposal}/ballot";
 
@@ -58,12 +58,12 @@ final class OwnersTargets {
         this.trial = trial;
         this.crowd = crowd;
         platform = crowd.platform();
-        space = trial.space();
-        members = space.members(20);
+        space = trial.createSpace();
+        members = space.registerMembers(20);
     }
 
     /** Measures response times, hit rate, error rate and memory during a minute of full load. */
-    void underTheCrowd() throws IOException, InterruptedException {
+    void measureUnderCrowd() throws IOException, InterruptedException {
         List<Person> people = crowd.people(Visitors.PEOPLE);
         Round _ = crowd.visit("first probes", Visitors.PEOPLE, Crowd.ROUND, n -> probes(n, people));
         List<PrometheusMetrics> before = metrics();
@@ -97,8 +97,8 @@ final class OwnersTargets {
     }
 
     /** Measures the highest rate of lists and ballots, and the peak of database connections. */
-    void atTheLimit() throws Exception {
-        crowd.leave();
+    void measureLimits() throws Exception {
+        crowd.disconnectAll();
         List<Person> people = crowd.people(Visitors.PEOPLE);
         MaxRateSearch search =
                 new MaxRateSearch(
@@ -110,9 +110,9 @@ final class OwnersTargets {
                         n ->
                                 request(
                                         people.get((int) (n % people.size())),
-                                        n % REQUESTS_FOR_A_BALLOT == 0 ? BALLOT : RouteCosts.LIST));
+                                        n % REQUESTS_PER_BALLOT == 0 ? BALLOT : RouteCosts.LIST));
         for (int round = 0; round < trial.roundCount(); round++) {
-            trial.figures().add(RATE, search.highestHeld());
+            trial.figures().add(RATE, search.findHighestRate());
         }
         trial.figures()
                 .add(
@@ -129,16 +129,16 @@ final class OwnersTargets {
 
     /** The probes to send with the n-th page: each kind once a second, uploads less often. */
     private List<PlannedRequest> probes(long n, List<Person> people) {
-        long second = n / PAGES_OF_A_SECOND;
+        long second = n / PAGES_PER_SECOND;
         SignedIn member = members.get((int) (second % members.size()));
-        return switch ((int) (n % PAGES_OF_A_SECOND)) {
+        return switch ((int) (n % PAGES_PER_SECOND)) {
             case 0 -> List.of(PlannedRequest.get("/health").ofKind("health"));
             case 40 -> List.of(MixedRequests.login(member).ofKind("login"));
             case 80 ->
                     List.of(
                             request(people.get((int) (second + 1)), RouteCosts.LIST)
                                     .ofKind("list"));
-            case 120 -> second % SECONDS_FOR_AN_UPLOAD == 0 ? List.of(upload(member)) : List.of();
+            case 120 -> second % SECONDS_PER_UPLOAD == 0 ? List.of(upload(member)) : List.of();
             default -> List.of();
         };
     }

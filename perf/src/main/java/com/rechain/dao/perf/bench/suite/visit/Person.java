@@ -47,12 +47,12 @@ final class Person {
     /** Gets the first access token. */
     Person signIn(ApiClient anonymous) {
         Reply reply = SeededSessions.refresh(anonymous, cookie);
-        refreshed(reply.header("Set-Cookie"), reply.body());
+        storeTokens(reply.header("Set-Cookie"), reply.body());
         return this;
     }
 
     /** Stores the access token and the cookie from a refresh response, if it succeeded. */
-    void refreshed(String setCookie, String body) {
+    void storeTokens(String setCookie, String body) {
         Matcher found = TOKEN.matcher(body);
         if (found.find()) {
             token = found.group(1);

@@ -28,6 +28,6 @@ record Round(MeasuredLoad load, Outcomes outcomes, CpuTime cpu) {
                         .collect(Collectors.joining(", ")),
                 millisPerPage(),
                 cpu.breakdown(1e6 * Math.max(1, load.result().sent())),
-                outcomes.troubles());
+                outcomes.errorSummary());
     }
 }

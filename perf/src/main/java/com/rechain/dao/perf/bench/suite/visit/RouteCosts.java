@@ -24,7 +24,7 @@ final class RouteCosts {
 
     static final String PUBLISHING = "POST /api/v1/proposals, and publish";
 
-    private static final List<String> BESIDE_VISITS =
+    private static final List<String> EXTRA_ROUTES =
             List.of(
                     "GET /api/v1/spaces/{space}/members",
                     "GET /api/v1/proposals/{proposal}/ballots",
@@ -32,15 +32,15 @@ final class RouteCosts {
     private static final Duration LOAD_TIME = Duration.ofSeconds(3);
 
     /** Time for the work that follows a write, such as events and the electorate. */
-    private static final Duration AFTERMATH = Duration.ofMillis(1_500);
+    private static final Duration SETTLE_TIME = Duration.ofMillis(1_500);
 
-    private static final int READS = 150;
-    private static final int WRITES = 30;
-    private static final int PROPOSALS = 10;
+    private static final int READ_RATE = 150;
+    private static final int WRITE_RATE = 30;
+    private static final int PROPOSAL_RATE = 10;
 
     private final Platform platform;
     private final List<Person> people;
-    private final Person inPublic;
+    private final Person publicSpaceMember;
     private final OpenLoop generator;
     private final Map<String, Cost> costs = new LinkedHashMap<>();
     private final CpuTime idlePerSecond;
@@ -59,12 +59,12 @@ final class RouteCosts {
         this.platform = platform;
         this.generator = generator;
         people = crowd.stream().filter(person -> person.space().isPrivate()).toList();
-        inPublic =
+        publicSpaceMember =
                 crowd.stream()
                         .filter(person -> !person.space().isPrivate())
                         .findFirst()
                         .orElseThrow();
-        Thread.sleep(AFTERMATH);
+        Thread.sleep(SETTLE_TIME);
         CpuTime before = cpu();
         Thread.sleep(LOAD_TIME);
         Map<String, Long> idle = new TreeMap<>(cpu().since(before).nanos());
@@ -75,7 +75,7 @@ final class RouteCosts {
     /** Measures the routes of {@code script}, and a few common routes that it does not use. */
     Map<String, Cost> measure(VisitScript script) throws InterruptedException {
         for (String route :
-                Stream.of(List.of(LIST), script.routes(), BESIDE_VISITS)
+                Stream.of(List.of(LIST), script.routes(), EXTRA_ROUTES)
                         .flatMap(List::stream)
                         .distinct()
                         .toList()) {
@@ -83,35 +83,35 @@ final class RouteCosts {
             boolean isRead = line.method().equals("GET");
             measure(
                     route,
-                    isRead ? READS : WRITES,
+                    isRead ? READ_RATE : WRITE_RATE,
                     () -> requests(nextPerson(), route).of(line, _ -> {}));
         }
         measure(
                 LIST + ", public",
-                READS,
-                () -> requests(inPublic, LIST).of(Line.parse(LIST), _ -> {}));
-        measure("POST /api/v1/spaces", WRITES, () -> found(nextPerson()));
+                READ_RATE,
+                () -> requests(publicSpaceMember, LIST).of(Line.parse(LIST), _ -> {}));
+        measure("POST /api/v1/spaces", WRITE_RATE, () -> createSpaceRequest(nextPerson()));
         Person owner = nextPerson();
         String small =
                 platform.anonymous()
                         .as(owner.token())
-                        .post("/api/v1/spaces", space())
+                        .post("/api/v1/spaces", newSpaceJson())
                         .orFail()
                         .text("id");
-        measure(PUBLISHING, PROPOSALS, () -> propose(owner, UUID.fromString(small)));
+        measure(PUBLISHING, PROPOSAL_RATE, () -> propose(owner, UUID.fromString(small)));
         return costs;
     }
 
     /** The first load warms up, and the second is measured. */
     private void measure(String route, int rate, Supplier<PlannedRequest> plan)
             throws InterruptedException {
-        Duration aftermath = rate == READS ? Duration.ZERO : AFTERMATH;
+        Duration settleTime = rate == READ_RATE ? Duration.ZERO : SETTLE_TIME;
         generator.run(rate, LOAD_TIME.dividedBy(3), _ -> plan.get());
-        Thread.sleep(aftermath);
+        Thread.sleep(settleTime);
         long began = System.nanoTime();
         CpuTime before = cpu();
         LoadResult result = generator.run(rate, LOAD_TIME, _ -> plan.get());
-        Thread.sleep(aftermath);
+        Thread.sleep(settleTime);
         double seconds = (System.nanoTime() - began) / 1e9;
         Map<String, Double> micros = new TreeMap<>();
         cpu().since(before)
@@ -149,20 +149,20 @@ final class RouteCosts {
                 space.listed());
     }
 
-    private static String space() {
+    private static String newSpaceJson() {
         return "{\"slug\":\"s%x\",\"name\":\"Bench\",\"about\":\"Load\",\"visibility\":\"PUBLIC\"}"
                 .formatted(System.nanoTime());
     }
 
-    private static PlannedRequest found(Person founder) {
-        return requests(founder, "").of("POST", "/api/v1/spaces", space());
+    private static PlannedRequest createSpaceRequest(Person founder) {
+        return requests(founder, "").of("POST", "/api/v1/spaces", newSpaceJson());
     }
 
     private PlannedRequest propose(Person author, UUID spaceId) {
         BrowserRequests requests = requests(author, "");
         return requests.of("POST", "/api/v1/proposals", BrowserRequests.draft(spaceId))
                 .andThen(draft ->
-                        generator.follow(
+                        generator.sendExtra(
                                 requests.of("POST", draft.header("Location") + "/publish", "{}")));
     }
 }

@@ -72,12 +72,12 @@ record Visitors(List<Person> people, Group everyone) {
         List<Group> groups =
                 IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
         for (Group group : groups.stream().filter(Group::isPrivate).toList()) {
-            String secret = " SET visibility = 'PRIVATE' WHERE %s = ?";
-            stores.sql(Schema.USERS).update("UPDATE space" + secret.formatted("id"), group.id());
+            String makePrivate = " SET visibility = 'PRIVATE' WHERE %s = ?";
+            stores.sql(Schema.USERS).update("UPDATE space" + makePrivate.formatted("id"), group.id());
             stores.sql(Schema.PROPOSALS)
-                    .update("UPDATE space_reference" + secret.formatted("id"), group.id());
+                    .update("UPDATE space_reference" + makePrivate.formatted("id"), group.id());
             stores.sql(Schema.VOTING)
-                    .update("UPDATE space_visibility" + secret.formatted("space_id"), group.id());
+                    .update("UPDATE space_visibility" + makePrivate.formatted("space_id"), group.id());
         }
         List<Person> people = new ArrayList<>();
         // Consecutive people belong to different spaces.
@@ -92,8 +92,8 @@ record Visitors(List<Person> people, Group everyone) {
     /** Returns the first {@code count} people, signing in any that have no access token yet. */
     List<Person> signedIn(ApiClient anonymous, int count) {
         List<Person> crowd = people.subList(0, count);
-        ApiClient patient = anonymous.withAttempts(5);
-        Parallel.map(crowd, person -> person.token().isEmpty() ? person.signIn(patient) : person);
+        ApiClient retrying = anonymous.withAttempts(5);
+        Parallel.map(crowd, person -> person.token().isEmpty() ? person.signIn(retrying) : person);
         return crowd;
     }
 
@@ -118,7 +118,7 @@ record Visitors(List<Person> people, Group everyone) {
                                 proposal.space() == space && proposal.stage() != Stage.DRAFT)
                         .sorted(Comparator.comparing(SeededProposal::publishedAt).reversed())
                         .toList();
-        Function<Stage, List<UUID>> in =
+        Function<Stage, List<UUID>> idsInStage =
                 stage ->
                         all.stream()
                                 .filter(one -> one.stage() == stage)
@@ -131,8 +131,8 @@ record Visitors(List<Person> people, Group everyone) {
                 IntStream.range(0, layout.members(space))
                         .mapToObj(n -> layout.accountId(space, n))
                         .toList(),
-                in.apply(Stage.OPEN),
-                in.apply(Stage.CLOSED),
+                idsInStage.apply(Stage.OPEN),
+                idsInStage.apply(Stage.CLOSED),
                 all.stream().limit(CARDS).map(SeededProposal::id).toList());
     }
 }

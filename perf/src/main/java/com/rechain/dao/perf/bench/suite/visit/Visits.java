@@ -20,7 +20,7 @@ final class Visits {
     static final List<String> PAGES = List.of("start", "space", "proposal", "result");
 
     /** The app is reloaded after this many pages: ten minutes, an access token's lifetime. */
-    private static final int PAGES_OF_A_TAB = 20;
+    private static final int PAGES_PER_TAB = 20;
 
     private static final int VOTES_PER_COMMENT = 25;
     private static final Pattern CODE = Pattern.compile("\"(?:code\":|missing\":\\[)\"([\\w-]+)");
@@ -54,8 +54,8 @@ final class Visits {
         Person person = people.get(number);
         Visitors.Group space = person.space();
         // Offset each person, so that they are at different pages of the visit.
-        long place = person.openPage() + number + number / PAGES_OF_A_TAB;
-        String page = PAGES.get((int) (place % PAGES.size()));
+        long position = person.openPage() + number + number / PAGES_PER_TAB;
+        String page = PAGES.get((int) (position % PAGES.size()));
         List<UUID> votes = page.equals("result") ? space.closed() : space.open();
         BrowserRequests requests =
                 new BrowserRequests(
@@ -64,7 +64,7 @@ final class Visits {
                         votes.get(ThreadLocalRandom.current().nextInt(votes.size())),
                         page.equals("start") ? space.onStartPage() : space.listed());
         List<String> steps = page.equals("proposal") ? withVote(page) : List.of(page);
-        return new Step(steps, requests, place % PAGES_OF_A_TAB < PAGES.size()).begin();
+        return new Step(steps, requests, position % PAGES_PER_TAB < PAGES.size()).begin();
     }
 
     /** Like {@link #page}, for person {@code n}, who opens a link from a mail and votes. */
@@ -80,7 +80,7 @@ final class Visits {
                 : List.of(page, "vote");
     }
 
-    private static Duration pauseOf(Response refusal) {
+    private static Duration retryAfter(Response refusal) {
         String seconds = refusal.header("Retry-After");
         return Duration.ofSeconds(seconds.isEmpty() ? 1 : Long.parseLong(seconds));
     }
@@ -118,7 +118,7 @@ final class Visits {
         PlannedRequest begin() {
             List<Line> wave = waves.removeFirst();
             unanswered = wave.size();
-            wave.subList(0, wave.size() - 1).forEach(line -> generator.follow(request(line)));
+            wave.subList(0, wave.size() - 1).forEach(line -> generator.sendExtra(request(line)));
             return request(wave.getLast());
         }
 
@@ -129,14 +129,14 @@ final class Visits {
                     response -> {
                         if (statusOf(response) == Outcomes.UNAVAILABLE && repeats) {
                             outcomes.repeated(line.route() + codeOf(response));
-                            generator.followAfter(pauseOf(response), request(line));
+                            generator.sendExtraAfter(retryAfter(response), request(line));
                         } else {
-                            answered(line, response, sent);
+                            onResponse(line, response, sent);
                         }
                     });
         }
 
-        private void answered(Line line, Response response, long sent) {
+        private void onResponse(Line line, Response response, long sent) {
             int status = statusOf(response);
             if (status / 100 != 2) {
                 outcomes.error(status, line.route() + codeOf(response), System.nanoTime() - sent);
@@ -150,12 +150,12 @@ final class Visits {
                 return;
             }
             if (!waves.isEmpty()) {
-                generator.follow(begin());
+                generator.sendExtra(begin());
                 return;
             }
             outcomes.served(steps.getFirst(), System.nanoTime() - began);
             if (steps.size() > 1) {
-                generator.follow(
+                generator.sendExtra(
                         new Step(steps.subList(1, steps.size()), requests, isNewTab).begin());
             }
         }

@@ -89,31 +89,31 @@ public final class VisitsBenchmark implements Benchmark {
         try (Crowd crowd = new Crowd(trial, platform, script);
                 OpenLoop single = new OpenLoop(platform.gateway())) {
             crowd.warmUp(
-                    Crowd.FIRST, PEOPLE, Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
+                    Crowd.INITIAL_PEOPLE, PEOPLE, Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
             List<Round> rounds = new ArrayList<>();
-            trial.rounds(_ -> rounds.add(crowd.visit("visits", PEOPLE, Crowd.ROUND)));
-            crowd.leave();
-            single.relax();
+            trial.runRounds(_ -> rounds.add(crowd.visit("visits", PEOPLE, Crowd.ROUND)));
+            crowd.disconnectAll();
+            single.allowLateSends();
             return new Measured(
                     rounds,
-                    new RouteCosts(platform, crowd.people(Crowd.FIRST), single).measure(script));
+                    new RouteCosts(platform, crowd.people(Crowd.INITIAL_PEOPLE), single).measure(script));
         }
     }
 
     /** A round of the current build, and the same round of the release if that was measured. */
     private record Pair(FigureCollector figures, Round today, @Nullable Round released) {
         void add(Target target, ToDoubleFunction<Round> figure) {
-            if (counts(target, today) && (released == null || counts(target, released))) {
+            if (checkValid(target, today) && (released == null || checkValid(target, released))) {
                 figures.add(target, today, released, figure);
             }
         }
 
-        private boolean counts(Target target, Round round) {
+        private boolean checkValid(Target target, Round round) {
             Map<String, Integer> errors = round.outcomes().errors();
             if (!errors.isEmpty()) {
                 figures.note("a round was left out, because requests failed: " + errors);
             } else if (!round.load().result().counts()) {
-                figures.missing(target, "the generator could not keep the rate");
+                figures.markMissing(target, "the generator could not keep the rate");
             }
             return errors.isEmpty() && round.load().result().counts();
         }

@@ -78,20 +78,20 @@ public final class ExportBenchmark implements Benchmark {
         URL export =
                 platform.gateway().resolve("/api/v1/proposals/" + vote + "/ballots/export").toURL();
         ProcessBuilder query = query(client, platform.backing().replica(), vote);
-        seconds(export::openStream);
-        trial.rounds(_ ->
+        secondsToRead(export::openStream);
+        trial.runRounds(_ ->
                 trial.figures()
                         .add(
                                 TIME,
-                                seconds(export::openStream),
-                                seconds(() -> query.start().getInputStream())));
-        archive(
+                                secondsToRead(export::openStream),
+                                secondsToRead(() -> query.start().getInputStream())));
+        measureArchive(
                 trial,
                 platform,
                 new SeededLog(stores, proposal, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    private static void archive(Trial trial, TemporaryPlatform platform, SeededLog log)
+    private static void measureArchive(Trial trial, TemporaryPlatform platform, SeededLog log)
             throws Exception {
         System.out.println("  logging the ballots");
         log.fill();
@@ -111,7 +111,7 @@ public final class ExportBenchmark implements Benchmark {
                 .add(
                         VERIFYING,
                         new VerifierRun(file, "UNCONFIRMED: the archive agrees with itself")
-                                .ofOurJar(trial.root()));
+                                .timeOurJar(trial.root()));
     }
 
     private static ProcessBuilder query(Path client, Database database, UUID vote) {
@@ -130,7 +130,7 @@ public final class ExportBenchmark implements Benchmark {
     }
 
     /** The time that it takes to open and read a table of all ballots. */
-    private static double seconds(Callable<InputStream> table) throws Exception {
+    private static double secondsToRead(Callable<InputStream> table) throws Exception {
         long began = System.nanoTime();
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(table.call(), StandardCharsets.UTF_8))) {

@@ -48,22 +48,22 @@ public final class ShardsBenchmark implements Benchmark {
         String vtgate = System.getenv(VARIABLE);
         if (vtgate == null) {
             trial.figures()
-                    .missing(
+                    .markMissing(
                             "%s is not set to a vtgate such as 127.0.0.1:33577/voting"
                                     .formatted(VARIABLE));
             return;
         }
         trial.figures().note("%d shards".formatted(shards(vtgate)));
-        trial.start(settings -> behind(vtgate, settings));
-        WarmVotes votes = WarmVotes.in(trial, MEMBERS, PROPOSALS, 500, WARM_UP_RATES);
-        trial.rounds(_ -> {
-            trial.figures().latency(P50, P99, votes.steady(), null);
-            trial.figures().add(HELD, votes.search().highestHeld());
+        trial.start(settings -> withVtgate(vtgate, settings));
+        WarmVotes votes = WarmVotes.prepare(trial, MEMBERS, PROPOSALS, 500, WARM_UP_RATES);
+        trial.runRounds(_ -> {
+            trial.figures().addLatency(P50, P99, votes.runSteadyLoad(), null);
+            trial.figures().add(HELD, votes.search().findHighestRate());
             votes.search().addCost(HELD);
         });
     }
 
-    private static FleetSettings behind(String vtgate, FleetSettings settings) {
+    private static FleetSettings withVtgate(String vtgate, FleetSettings settings) {
         FleetSettings changed = settings;
         for (Map.Entry<String, String> variable : variables(vtgate).entrySet()) {
             changed =

@@ -23,7 +23,7 @@ import org.HdrHistogram.Histogram;
  * client. The calling thread reads all streams, while another thread casts the ballots.
  */
 final class StreamWatchers implements AutoCloseable {
-    private static final int CONNECTING = 200;
+    private static final int MAX_CONNECTING = 200;
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 100;
 
@@ -66,7 +66,7 @@ final class StreamWatchers implements AutoCloseable {
         long end = System.nanoTime() + LIMIT.toNanos();
         int started = 0;
         while (started < wanted || arrived < open.size()) {
-            while (started < wanted && open.size() - arrived < CONNECTING) {
+            while (started < wanted && open.size() - arrived < MAX_CONNECTING) {
                 connect();
                 started++;
             }
@@ -76,7 +76,7 @@ final class StreamWatchers implements AutoCloseable {
     }
 
     /** Records that ballot {@code number} (counted from 1) is being sent. Thread-safe. */
-    void expect(int number) {
+    void markSent(int number) {
         sentAt.set(number, System.nanoTime());
     }
 
@@ -119,10 +119,10 @@ final class StreamWatchers implements AutoCloseable {
     }
 
     private void read() throws IOException {
-        selector.select(this::ready, POLL_MILLIS);
+        selector.select(this::onReady, POLL_MILLIS);
     }
 
-    private void ready(SelectionKey key) {
+    private void onReady(SelectionKey key) {
         SocketChannel channel = (SocketChannel) key.channel();
         Watcher watcher = (Watcher) key.attachment();
         try {

@@ -57,28 +57,28 @@ public final class StreamsBenchmark implements Benchmark {
 
     @Override
     public void measure(Trial trial) throws Exception {
-        TemporaryPlatform platform = trial.start(StreamsBenchmark::roomForAll);
-        Space space = trial.space();
-        List<SignedIn> voters = space.members(BALLOTS);
+        TemporaryPlatform platform = trial.start(StreamsBenchmark::withRaisedLimits);
+        Space space = trial.createSpace();
+        List<SignedIn> voters = space.registerMembers(BALLOTS);
         List<UUID> proposals = space.openProposals(trial.roundCount() + 1);
         // The first vote warms everything up.
         watch(platform, proposals.getFirst(), voters, STREAMS / 10);
         long gateway = memory(platform, ServiceName.GATEWAY);
         long service = memory(platform, ServiceName.VOTING_SERVICE);
-        trial.rounds(number -> {
+        trial.runRounds(number -> {
             Seen seen = watch(platform, proposals.get(number), voters, STREAMS);
             trial.figures().add(LOST, seen.lost());
             trial.figures().add(P50, seen.p50());
             trial.figures().add(P99, seen.p99());
-            trial.figures().add(AT_GATEWAY, each(seen.gateway() - gateway));
-            trial.figures().add(AT_SERVICE, each(seen.service() - service));
+            trial.figures().add(AT_GATEWAY, kibPerStream(seen.gateway() - gateway));
+            trial.figures().add(AT_SERVICE, kibPerStream(seen.service() - service));
         });
     }
 
     /** The delays that the clients saw, and the memory of both services after the vote. */
     private record Seen(int lost, double p50, double p99, long gateway, long service) {}
 
-    private static FleetSettings roomForAll(FleetSettings settings) {
+    private static FleetSettings withRaisedLimits(FleetSettings settings) {
         String all = Integer.toString(2 * STREAMS);
         ServiceName service = ServiceName.VOTING_SERVICE;
         return settings.withInstances(ServiceName.GATEWAY, GATEWAYS)
@@ -124,7 +124,7 @@ public final class StreamsBenchmark implements Benchmark {
     private static Void vote(StreamWatchers watchers, UUID proposal, List<SignedIn> voters)
             throws InterruptedException {
         for (int i = 0; i < voters.size(); i++) {
-            watchers.expect(i + 1);
+            watchers.markSent(i + 1);
             voters.get(i)
                     .api()
                     .put("/api/v1/proposals/" + proposal + "/ballot", Map.of("choice", 1))
@@ -142,7 +142,7 @@ public final class StreamsBenchmark implements Benchmark {
         return sum;
     }
 
-    private static double each(long bytes) {
+    private static double kibPerStream(long bytes) {
         return bytes / 1024.0 / STREAMS;
     }
 }

@@ -61,7 +61,7 @@ public final class TallyBenchmark implements Benchmark {
         for (SystemName system : SystemName.values()) {
             run(system, SIZES[1]);
         }
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             for (SystemName system : SystemName.values()) {
                 for (int size : SIZES) {
                     Run run = run(system, size);
@@ -111,7 +111,7 @@ public final class TallyBenchmark implements Benchmark {
         List<JsonNode> choices = drawn.choices();
         Rules rules = drawn.rules();
         int options = drawn.options();
-        long before = used();
+        long before = usedHeapAfterGc();
         long start = System.nanoTime();
         Tally tally = system.emptyTally(options);
         for (int i = 0; i < size; i++) {
@@ -121,14 +121,14 @@ public final class TallyBenchmark implements Benchmark {
             }
         }
         double counted = (System.nanoTime() - start) / 1e9;
-        long held = used() - before;
+        long held = usedHeapAfterGc() - before;
         long begin = System.nanoTime();
         system.decide(tally, options, rules, ELIGIBLE);
         double decided = (System.nanoTime() - begin) / 1e9;
         return new Run(counted, decided, tally.counters().size(), Math.max(0, held) / 1_000_000);
     }
 
-    private static long used() {
+    private static long usedHeapAfterGc() {
         System.gc();
         Runtime runtime = Runtime.getRuntime();
         return runtime.totalMemory() - runtime.freeMemory();

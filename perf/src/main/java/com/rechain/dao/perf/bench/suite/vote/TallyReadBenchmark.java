@@ -69,7 +69,7 @@ public final class TallyReadBenchmark implements Benchmark {
                                         ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false")
                                 .withVariable(
                                         ServiceName.VOTING_SERVICE, "DAO_TALLY_CACHED", "0.001S"));
-        List<UUID> proposals = trial.space().openProposals(2);
+        List<UUID> proposals = trial.createSpace().openProposals(2);
         fill(platform, proposals.getFirst());
         PlannedRequest full = tally(proposals.getFirst());
         PlannedRequest empty = tally(proposals.getLast());
@@ -80,10 +80,10 @@ public final class TallyReadBenchmark implements Benchmark {
                         .body();
         trial.figures().note("the full tally: " + seen);
         trial.warmUp(RATE, LOAD_TIME, _ -> full);
-        trial.rounds(_ -> {
+        trial.runRounds(_ -> {
             MeasuredLoad many = trial.load("a million", RATE, LOAD_TIME, _ -> full);
             MeasuredLoad none = trial.load("none", RATE, LOAD_TIME, _ -> empty);
-            trial.figures().latency(P50, P99, many, none);
+            trial.figures().addLatency(P50, P99, many, none);
         });
     }
 

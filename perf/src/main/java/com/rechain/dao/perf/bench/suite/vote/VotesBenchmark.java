@@ -30,7 +30,7 @@ public final class VotesBenchmark implements Benchmark {
     /** Few, because each notifies all members, which must finish before the rounds begin. */
     private static final int PROPOSALS = 30;
 
-    private static final Duration RAW = Duration.ofSeconds(3);
+    private static final Duration RAW_COMMIT_TIME = Duration.ofSeconds(3);
     private static final List<Integer> WARM_UP_RATES = List.of(300, 600, 1_000, 2_000);
     private static final int[] RAW_CONNECTIONS = {8, 12, 16};
 
@@ -53,19 +53,19 @@ public final class VotesBenchmark implements Benchmark {
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        WarmVotes votes = WarmVotes.in(trial, MEMBERS, PROPOSALS, 1_000, WARM_UP_RATES);
+        WarmVotes votes = WarmVotes.prepare(trial, MEMBERS, PROPOSALS, 1_000, WARM_UP_RATES);
         RawCommits raw = new RawCommits(platform.backing().primary());
-        trial.rounds(_ -> {
-            trial.figures().latency(P50, P99, votes.steady(), null);
-            double held = votes.search().highestHeld();
-            trial.figures().add(HELD, held, raw(raw));
+        trial.runRounds(_ -> {
+            trial.figures().addLatency(P50, P99, votes.runSteadyLoad(), null);
+            double held = votes.search().findHighestRate();
+            trial.figures().add(HELD, held, bestRawCommitRate(raw));
             votes.search().addCost(HELD);
         });
-        fresh(trial, platform, votes.ballots());
+        measureAfterRestart(trial, platform, votes.ballots());
     }
 
     /** Compares the CPU cost of a vote after a restart with the warm cost, including the JIT. */
-    private static void fresh(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
+    private static void measureAfterRestart(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
                 what -> trial.load(what, FRESH_RATE, FIRST_SECONDS, ballots::next);
         // Gives the replica time to apply the raw commits.
@@ -74,15 +74,15 @@ public final class VotesBenchmark implements Benchmark {
         platform.restart(UnaryOperator.identity());
         MeasuredLoad _ = load.apply("first seconds");
         MeasuredLoad fresh = load.apply("after 10 s");
-        if (trial.figures().counts(FRESH, warm) && trial.figures().counts(FRESH, fresh)) {
+        if (trial.figures().checkValid(FRESH, warm) && trial.figures().checkValid(FRESH, fresh)) {
             trial.figures().add(FRESH, fresh.cpuMicros() / warm.cpuMicros());
         }
     }
 
-    private static double raw(RawCommits raw) throws Exception {
+    private static double bestRawCommitRate(RawCommits raw) throws Exception {
         double best = 0;
         for (int connections : RAW_CONNECTIONS) {
-            double commits = raw.measure(connections, RAW);
+            double commits = raw.measure(connections, RAW_COMMIT_TIME);
             System.out.printf("    raw commits, %d connections  %,.0f/s%n", connections, commits);
             best = Math.max(best, commits);
         }

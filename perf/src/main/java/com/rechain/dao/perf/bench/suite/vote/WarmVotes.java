@@ -17,10 +17,10 @@ record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch se
     private static final Duration LOAD_TIME = Duration.ofSeconds(6);
 
     /** Warms up with rising rates, because a cold service would be overloaded at once. */
-    static WarmVotes in(Trial trial, int members, int proposals, int rate, List<Integer> warmUp) {
-        Space space = trial.space();
+    static WarmVotes prepare(Trial trial, int members, int proposals, int rate, List<Integer> warmUp) {
+        Space space = trial.createSpace();
         BallotRequests ballots =
-                new BallotRequests(space.members(members), space.openProposals(proposals));
+                new BallotRequests(space.registerMembers(members), space.openProposals(proposals));
         for (int cold : warmUp.subList(0, warmUp.size() - 1)) {
             trial.load("warm-up", cold, LOAD_TIME, ballots::next);
         }
@@ -36,7 +36,7 @@ record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch se
         return new WarmVotes(trial, ballots, rate, search);
     }
 
-    MeasuredLoad steady() {
+    MeasuredLoad runSteadyLoad() {
         return trial.load("votes", rate, LOAD_TIME, ballots::next);
     }
 }

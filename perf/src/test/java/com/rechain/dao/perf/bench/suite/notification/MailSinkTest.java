@@ -17,10 +17,10 @@ class MailSinkTest {
 
             assertThat(sink.recipients("")).isEqualTo(2);
             assertThat(sink.recipients("ada")).isEqualTo(1);
-            assertThat(sink.doubles()).isEqualTo(1);
+            assertThat(sink.duplicates()).isEqualTo(1);
             assertThat(sink.rate()).isPositive();
 
-            sink.forget();
+            sink.reset();
             assertThat(sink.recipients("")).isZero();
         }
     }

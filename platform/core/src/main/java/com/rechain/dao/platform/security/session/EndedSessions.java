@@ -115,11 +115,11 @@ public final class EndedSessions implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             // An exception that leaves this method would end the schedule.
-            noteFailure(e);
+            logFailure(e);
         }
     }
 
-    private void noteFailure(Exception e) {
+    private void logFailure(Exception e) {
         if (failing) {
             LOG.debug("Failed again to fetch the ended sessions; will retry: {}", e.toString());
         } else {

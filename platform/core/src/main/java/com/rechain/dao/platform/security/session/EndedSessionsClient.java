@@ -27,7 +27,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
      * within two seconds even if one instance hangs: {@link EndedSessions#REFRESH}, this timeout,
      * and the retry.
      */
-    static final Duration CHANGES_LIMIT = Duration.ofMillis(750);
+    static final Duration CHANGES_TIMEOUT = Duration.ofMillis(750);
 
     /** Enough for about 200,000 sessions. */
     private static final long MAX_BYTES = 8L << 20;
@@ -69,7 +69,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
                 texts.fetch(
                         HttpRequest.newBuilder(userService.get().resolve(PATH + query))
                                 .header(SECRET_HEADER, secret),
-                        since == null ? InternalTextClient.SLOWEST : CHANGES_LIMIT));
+                        since == null ? InternalTextClient.TIMEOUT : CHANGES_TIMEOUT));
     }
 
     @Override

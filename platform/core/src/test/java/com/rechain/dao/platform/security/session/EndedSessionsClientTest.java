@@ -88,7 +88,7 @@ class EndedSessionsClientTest {
         hangs = true;
 
         assertThatThrownBy(() -> client.endedSince(AS_OF)).isInstanceOf(IOException.class);
-        assertThat(EndedSessions.REFRESH.plus(EndedSessionsClient.CHANGES_LIMIT))
+        assertThat(EndedSessions.REFRESH.plus(EndedSessionsClient.CHANGES_TIMEOUT))
                 .isLessThan(Duration.ofSeconds(2));
     }
 

@@ -29,7 +29,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class EventDispatcher {
     private static final Logger LOG = Logger.getLogger(EventDispatcher.class);
-    static final int TRIES = 5;
+    static final int MAX_ATTEMPTS = 5;
     private static final long FIRST_PAUSE_MILLIS = 50;
     private static final long LONGEST_PAUSE_MILLIS = 1_000;
 
@@ -95,8 +95,8 @@ public class EventDispatcher {
             if (handledVersions.containsKey(event.name())) {
                 return false;
             }
-            TraceStep step = resume(event);
-            step.note("dao.event.outcome", "passed over");
+            TraceStep step = resumeTrace(event);
+            step.setAttribute("dao.event.outcome", "passed over");
             step.end();
             return true;
         } catch (PoisonEventException _) {
@@ -105,7 +105,7 @@ public class EventDispatcher {
     }
 
     private void dispatch(Event event) throws InterruptedException {
-        TraceStep step = resume(event);
+        TraceStep step = resumeTrace(event);
         try {
             dispatch(event, step);
         } catch (RuntimeException e) {
@@ -119,11 +119,11 @@ public class EventDispatcher {
     private void dispatch(Event event, TraceStep step) throws InterruptedException {
         EventHandler handler = handlers.get(event.type());
         if (handler == null) {
-            step.note("dao.event.outcome", "passed over");
+            step.setAttribute("dao.event.outcome", "passed over");
             refuseUnknownVersion(event);
             return;
         }
-        activity.note();
+        activity.recordUse();
         CurrentTrace.enter(
                 step.trace().orElseGet(() -> TraceContext.continueOrStart(event.traceparent())),
                 event.id().toString());
@@ -139,7 +139,7 @@ public class EventDispatcher {
             } catch (PoisonEventException e) {
                 throw e;
             } catch (RuntimeException e) {
-                if (attempt >= TRIES && !Unavailability.isCauseOf(e)) {
+                if (attempt >= MAX_ATTEMPTS && !Unavailability.isCauseOf(e)) {
                     throw e;
                 }
                 LOG.warnf(
@@ -178,9 +178,9 @@ public class EventDispatcher {
         }
     }
 
-    private TraceStep resume(Event event) {
+    private TraceStep resumeTrace(Event event) {
         TraceStep step = tracing.resume(event.type(), SpanKind.CONSUMER, event.traceparent());
-        step.note("messaging.system", "kafka");
+        step.setAttribute("messaging.system", "kafka");
         return step;
     }
 }

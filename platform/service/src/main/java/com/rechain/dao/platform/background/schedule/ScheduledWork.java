@@ -63,15 +63,15 @@ public class ScheduledWork {
             return;
         }
         // The scheduler checks once a second, so each resumed period is a little longer.
-        boolean rests =
+        boolean shouldPause =
                 activity.isQuiet()
                         && ticks++ % (Activity.QUIET_SECONDS * TICKS_A_SECOND) > TICKS_A_SECOND;
-        if (rests && !paused) {
+        if (shouldPause && !paused) {
             scheduler.pause();
-        } else if (paused && !rests) {
+        } else if (paused && !shouldPause) {
             scheduler.resume();
         }
-        paused = rests;
+        paused = shouldPause;
     }
 
     void beginIfPossible() {

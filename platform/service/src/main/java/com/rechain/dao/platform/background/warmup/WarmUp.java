@@ -94,14 +94,14 @@ public class WarmUp implements HealthCheck {
         long end = System.nanoTime() + time.toNanos();
         do {
             for (WarmUpWrite write : writes) {
-                if (!isPerformed(write)) {
+                if (!tryPerform(write)) {
                     TimeUnit.NANOSECONDS.sleep(AFTER_FAILURE.toNanos());
                 }
             }
         } while (System.nanoTime() < end);
     }
 
-    private static boolean isPerformed(WarmUpWrite write) {
+    private static boolean tryPerform(WarmUpWrite write) {
         try {
             QuarkusTransaction.requiringNew()
                     .run(() -> {

@@ -50,17 +50,17 @@ public final class CacheMeters {
         warmed = metrics.counter("dao.cache.warmed", CACHE, name);
     }
 
-    public void hit(long startedAt) {
+    public void recordHit(long startedAt) {
         hitCount.increment();
         hits.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
     }
 
-    public void missed(long startedAt) {
+    public void recordMiss(long startedAt) {
         missCount.increment();
         misses.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
     }
 
-    public void remote(boolean found) {
+    public void recordRemoteLookup(boolean found) {
         (found ? remoteHits : remoteMisses).increment();
         if (found) {
             remoteHitCount.increment();
@@ -79,12 +79,12 @@ public final class CacheMeters {
     }
 
     /** Records the age of an entry that was returned. */
-    public void age(long micros) {
+    public void recordAge(long micros) {
         ages.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
     }
 
     /** Records how long after the commit this process could still return the old entry. */
-    public void invalidated(long micros) {
+    public void recordStaleness(long micros) {
         staleness.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
     }
 

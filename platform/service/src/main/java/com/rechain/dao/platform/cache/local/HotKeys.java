@@ -14,7 +14,7 @@ public final class HotKeys<K> {
     private final Map<K, LongAdder> counts = new ConcurrentHashMap<>();
 
     /** Counts a read. Returns whether it was part of the sample. */
-    public boolean read(K key) {
+    public boolean countRead(K key) {
         if ((ThreadLocalRandom.current().nextInt() & (ONE_IN - 1)) != 0) {
             return false;
         }

@@ -42,18 +42,18 @@ public final class LocalTier<K, V> {
                         .expireAfter(
                                 Expiry.<K, CacheEntry<V>>writing(
                                         (_, entry) -> spec.lifetimeInProcess(entry)))
-                        .removalListener((key, _, _) -> removed(key))
+                        .removalListener((key, _, _) -> onRemoval(key))
                         .recordStats()
                         .build();
     }
 
     public @Nullable CacheEntry<V> find(K key) {
-        CacheEntry<V> held = entries.getIfPresent(key);
-        if (held != null && spec.keptUnderLease() && isInDoubt(held)) {
-            entries.asMap().remove(key, held);
+        CacheEntry<V> cached = entries.getIfPresent(key);
+        if (cached != null && spec.keptUnderLease() && isInDoubt(cached)) {
+            entries.asMap().remove(key, cached);
             return null;
         }
-        return held;
+        return cached;
     }
 
     /** Whether the entry is older than its TTL, and an invalidation may have been missed. */
@@ -78,10 +78,10 @@ public final class LocalTier<K, V> {
         entries.asMap()
                 .compute(
                         key,
-                        (_, held) -> newer(held, isAlive(entry, tags, epochBefore) ? entry : null));
+                        (_, cached) -> newer(cached, isValid(entry, tags, epochBefore) ? entry : null));
         // The removal of an older entry may have removed the key from the index in between.
         index.add(tags, key);
-        if (!isAlive(entry, tags, epochBefore)) {
+        if (!isValid(entry, tags, epochBefore)) {
             entries.asMap().remove(key, entry);
         }
     }
@@ -98,9 +98,9 @@ public final class LocalTier<K, V> {
             entries.asMap()
                     .compute(
                             key,
-                            (_, held) -> {
-                                dead[0] = held != null && !held.isNewerThan(version);
-                                return dead[0] ? null : held;
+                            (_, cached) -> {
+                                dead[0] = cached != null && !cached.isNewerThan(version);
+                                return dead[0] ? null : cached;
                             });
             gone += dead[0] ? 1 : 0;
         }
@@ -122,16 +122,16 @@ public final class LocalTier<K, V> {
         return entries.policy().eviction().orElseThrow().weightedSize().orElse(0);
     }
 
-    private boolean isAlive(CacheEntry<V> entry, List<String> tags, long epochBefore) {
+    private boolean isValid(CacheEntry<V> entry, List<String> tags, long epochBefore) {
         return entry.isNewerThan(stamps.recent(tags)) && forgotten.get() == epochBefore;
     }
 
     private @Nullable CacheEntry<V> newer(
-            @Nullable CacheEntry<V> held, @Nullable CacheEntry<V> fresh) {
-        return fresh == null || (held != null && held.version() > fresh.version()) ? held : fresh;
+            @Nullable CacheEntry<V> cached, @Nullable CacheEntry<V> fresh) {
+        return fresh == null || (cached != null && cached.version() > fresh.version()) ? cached : fresh;
     }
 
-    private void removed(@Nullable K key) {
+    private void onRemoval(@Nullable K key) {
         if (key != null) {
             index.remove(spec.tags().apply(key), key, entries.asMap()::containsKey);
         }

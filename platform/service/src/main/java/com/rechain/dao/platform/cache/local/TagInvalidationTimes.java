@@ -21,13 +21,13 @@ public final class TagInvalidationTimes {
             Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_KNOWN).build();
     private volatile long disregardedUntil = System.nanoTime();
 
-    public void invalidated(String tag, long version) {
+    public void recordInvalidation(String tag, long version) {
         recent.asMap().merge(tag, version, Math::max);
         known.asMap().merge(tag, version, Math::max);
     }
 
     /** Records the last invalidation of {@code tag}, as read from Redis. */
-    public void learned(String tag, long version) {
+    public void recordFromRedis(String tag, long version) {
         known.asMap().merge(tag, version, Math::max);
     }
 
@@ -55,12 +55,12 @@ public final class TagInvalidationTimes {
     }
 
     /** Records that an invalidated value was served. */
-    public void disregarded() {
+    public void recordStaleRead() {
         disregardedUntil = System.nanoTime() + LONGEST_LOAD.toNanos();
     }
 
     /** Whether an invalidated value may have been served to a request that is still running. */
-    public boolean wereDisregarded() {
+    public boolean hadRecentStaleRead() {
         return disregardedUntil - System.nanoTime() > 0;
     }
 }

@@ -158,7 +158,7 @@ public class RedisStore {
     }
 
     /** Ends the lease without a value, so that another instance can load it. */
-    void giveUp(RedisKeys.Entry at) {
+    void releaseLease(RedisKeys.Entry at) {
         redis.send(Request.cmd(Command.DEL).arg(at.lease()));
     }
 
@@ -167,8 +167,8 @@ public class RedisStore {
      * edge. Returns false if Redis is down; the invalidation is then retried later.
      */
     public boolean invalidate(InvalidationCommand invalidation) {
-        unsent.note(invalidation);
-        if (!tell(invalidation)) {
+        unsent.remember(invalidation);
+        if (!sendInvalidation(invalidation)) {
             unsent.add(invalidation);
             return false;
         }
@@ -177,7 +177,7 @@ public class RedisStore {
 
     /** Sends the invalidations that Redis has not received yet. */
     public void sendUnsent() {
-        unsent.sendAll(this::tell);
+        unsent.sendAll(this::sendInvalidation);
     }
 
     /**
@@ -202,7 +202,7 @@ public class RedisStore {
         }
     }
 
-    private boolean tell(InvalidationCommand invalidation) {
+    private boolean sendInvalidation(InvalidationCommand invalidation) {
         Request request =
                 Request.cmd(Command.EVAL)
                         .arg(INVALIDATE)

@@ -41,7 +41,7 @@ public class SharedHotKeys {
     }
 
     /** Adds the reads of {@code cache} that this process has counted. */
-    public void add(RedisKeys slots, String cache, Map<String, Long> reads) {
+    public void add(RedisKeys redisKeys, String cache, Map<String, Long> reads) {
         if (reads.isEmpty()) {
             return;
         }
@@ -49,7 +49,7 @@ public class SharedHotKeys {
                 Request.cmd(Command.EVAL)
                         .arg(ADD)
                         .arg(1)
-                        .arg(slots.reads(cache, span()))
+                        .arg(redisKeys.reads(cache, span()))
                         .arg(SPAN.multipliedBy(3).toMillis())
                         .arg(MAX_KEPT);
         reads.entrySet().stream()
@@ -60,13 +60,13 @@ public class SharedHotKeys {
     }
 
     /** The most-read keys of {@code cache} in the current and the previous span. */
-    public List<HotKey> most(RedisKeys slots, String cache, int limit) {
+    public List<HotKey> mostRead(RedisKeys redisKeys, String cache, int limit) {
         Map<String, Long> reads = new HashMap<>();
         for (long span : new long[] {span(), span() - 1}) {
             Response ranked =
                     redis.send(
                             Request.cmd(Command.ZREVRANGE)
-                                    .arg(slots.reads(cache, span))
+                                    .arg(redisKeys.reads(cache, span))
                                     .arg(0)
                                     .arg(limit - 1)
                                     .arg("WITHSCORES"));

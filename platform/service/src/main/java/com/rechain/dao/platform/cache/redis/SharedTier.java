@@ -31,20 +31,20 @@ public final class SharedTier<K, V> {
     private final Codec<V> codec;
     private final RedisStore remote;
     private final TagInvalidationTimes stamps;
-    private final RedisKeys slots;
+    private final RedisKeys redisKeys;
     private final Clock clock;
 
     public SharedTier(
             CacheSpec<K, V> spec,
             RedisStore remote,
             TagInvalidationTimes stamps,
-            RedisKeys slots,
+            RedisKeys redisKeys,
             Clock clock) {
         this.spec = spec;
         codec = spec.values().codec().orElseThrow();
         this.remote = remote;
         this.stamps = stamps;
-        this.slots = slots;
+        this.redisKeys = redisKeys;
         this.clock = clock;
     }
 
@@ -53,7 +53,7 @@ public final class SharedTier<K, V> {
             K key, long required, LongFunction<CacheEntry<V>> source, CacheMeters meters) {
         List<String> tags = spec.tags().apply(key);
         String firstTag = tags.getFirst();
-        RedisKeys.Entry at = slots.entry(firstTag, spec.name(), spec.keys().text().apply(key));
+        RedisKeys.Entry at = redisKeys.entry(firstTag, spec.name(), spec.keys().text().apply(key));
         long least = Math.max(required, stampOfAllBut(firstTag, tags));
         long waitUntil = System.nanoTime() + LONGEST_WAIT_NANOS;
         while (true) {
@@ -62,11 +62,11 @@ public final class SharedTier<K, V> {
                 LockSupport.parkNanos(RETRY_EVERY_NANOS);
                 continue;
             }
-            meters.remote(found instanceof Found.Held);
+            meters.recordRemoteLookup(found instanceof Found.Held);
             return switch (found) {
                 case Found.Held(long version, Optional<byte[]> bytes) -> decode(version, bytes);
                 case Found.Missing(long stamp) -> {
-                    stamps.learned(firstTag, stamp);
+                    stamps.recordFromRedis(firstTag, stamp);
                     yield loadForAll(at, Math.max(least, stamp), source);
                 }
                 case Found.BeingLoaded(long stamp) -> source.apply(Math.max(least, stamp));
@@ -91,7 +91,7 @@ public final class SharedTier<K, V> {
             return entry;
         } finally {
             if (!kept) {
-                remote.giveUp(at);
+                remote.releaseLease(at);
             }
         }
     }
@@ -113,8 +113,8 @@ public final class SharedTier<K, V> {
         if (known != null) {
             return known;
         }
-        Optional<Long> asked = remote.stamp(slots.stamp(tag), stampIfUnknown());
-        asked.ifPresent(version -> stamps.learned(tag, version));
+        Optional<Long> asked = remote.stamp(redisKeys.stamp(tag), stampIfUnknown());
+        asked.ifPresent(version -> stamps.recordFromRedis(tag, version));
         return asked.orElse(0L);
     }
 

@@ -23,7 +23,7 @@ final class UnsentInvalidations {
             Caffeine.newBuilder().maximumSize(MAX_UNSENT).expireAfterWrite(MAY_BE_LOST).build();
 
     /** Remembers an invalidation that is being sent, in case a failover loses it. */
-    void note(InvalidationCommand sent) {
+    void remember(InvalidationCommand sent) {
         latest.asMap().merge(sent.what().tag(), sent, InvalidationCommand::later);
     }
 

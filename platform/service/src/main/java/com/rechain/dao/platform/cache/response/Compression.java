@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
  */
 final class Compression {
     /** Smaller responses are not compressed. */
-    static final int LEAST_BYTES = 1_024;
+    static final int MIN_BYTES = 1_024;
 
     // This quality is ten times as fast as the highest quality, for a tenth more bytes.
     private static final int BROTLI_QUALITY = 5;
@@ -24,7 +24,7 @@ final class Compression {
 
     /** {@code bytes} compressed by gzip; empty if that does not make them smaller. */
     static byte[] gzip(byte[] bytes) {
-        if (bytes.length < LEAST_BYTES) {
+        if (bytes.length < MIN_BYTES) {
             return NONE;
         }
         ByteArrayOutputStream out = new ByteArrayOutputStream(bytes.length / 2);
@@ -41,7 +41,7 @@ final class Compression {
      * library does not run here.
      */
     static byte[] brotli(byte[] bytes) {
-        if (bytes.length < LEAST_BYTES || !Brotli4jLoader.isAvailable()) {
+        if (bytes.length < MIN_BYTES || !Brotli4jLoader.isAvailable()) {
             return NONE;
         }
         try {

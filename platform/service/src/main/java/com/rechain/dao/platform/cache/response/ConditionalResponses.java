@@ -37,7 +37,7 @@ public class ConditionalResponses {
         Encoding encoding =
                 answer.encodingFor(
                         current.getCurrent().request().getHeader(HttpHeaders.ACCEPT_ENCODING));
-        return answered(answer, encoding, ifNoneMatch)
+        return buildResponse(answer, encoding, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING)
                 .header(CACHE_TAG, String.join(",", tags));
@@ -49,21 +49,21 @@ public class ConditionalResponses {
      */
     public Response.ResponseBuilder personal(
             PreparedResponse answer, @Nullable String ifNoneMatch) {
-        return answered(answer, Encoding.IDENTITY, ifNoneMatch)
+        return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
     }
 
     /** {@code answer} for this caller only; no cache may store it. */
     public Response.ResponseBuilder uncached(
             PreparedResponse answer, @Nullable String ifNoneMatch) {
-        return answered(answer, Encoding.IDENTITY, ifNoneMatch)
+        return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE);
     }
 
-    private static Response.ResponseBuilder answered(
+    private static Response.ResponseBuilder buildResponse(
             PreparedResponse answer, Encoding encoding, @Nullable String ifNoneMatch) {
         String etag = encoding.tag(answer.etag());
-        if (IfNoneMatch.names(ifNoneMatch, etag)) {
+        if (IfNoneMatch.matches(ifNoneMatch, etag)) {
             return Response.notModified().header(HttpHeaders.ETAG, etag);
         }
         Response.ResponseBuilder whole =

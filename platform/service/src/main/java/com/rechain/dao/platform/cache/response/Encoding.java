@@ -45,10 +45,10 @@ public enum Encoding {
         if (acceptEncoding == null || this == IDENTITY) {
             return this == IDENTITY;
         }
-        return weight(acceptEncoding, token).or(() -> weight(acceptEncoding, "*")).orElse(false);
+        return acceptanceOf(acceptEncoding, token).or(() -> acceptanceOf(acceptEncoding, "*")).orElse(false);
     }
 
-    private static Optional<Boolean> weight(String acceptEncoding, String wanted) {
+    private static Optional<Boolean> acceptanceOf(String acceptEncoding, String wanted) {
         for (String part : acceptEncoding.split(",", -1)) {
             String[] pieces = part.strip().toLowerCase(Locale.ROOT).split("\\s*;\\s*", 2);
             if (pieces[0].equals(wanted)) {

@@ -177,8 +177,8 @@ public record CacheSpec<K, V>(
         }
 
         /** Loads this many of the most-read keys at the start and after a flush. */
-        public Builder<K, V> warmed(int most) {
-            warmed = most;
+        public Builder<K, V> warmed(int count) {
+            warmed = count;
             return this;
         }
 

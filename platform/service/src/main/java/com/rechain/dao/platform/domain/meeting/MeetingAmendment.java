@@ -41,9 +41,9 @@ public record MeetingAmendment(
         }
     }
 
-    public MeetingAmendment withState(AmendmentState next) {
+    public MeetingAmendment withState(AmendmentState updated) {
         return new MeetingAmendment(
-                id, moverId, movedAt, next, baseHash, text, voting, reason, votes);
+                id, moverId, movedAt, updated, baseHash, text, voting, reason, votes);
     }
 
     public MeetingAmendment refused(String why) {
@@ -51,17 +51,17 @@ public record MeetingAmendment(
                 id, moverId, movedAt, AmendmentState.REFUSED, baseHash, text, voting, why, votes);
     }
 
-    public MeetingAmendment withText(String base, MeetingText next) {
-        return new MeetingAmendment(id, moverId, movedAt, state, base, next, voting, reason, votes);
+    public MeetingAmendment withText(String base, MeetingText updated) {
+        return new MeetingAmendment(id, moverId, movedAt, state, base, updated, voting, reason, votes);
     }
 
-    public MeetingAmendment under(MeetingRules next) {
+    public MeetingAmendment under(MeetingRules updated) {
         return new MeetingAmendment(
-                id, moverId, movedAt, state, baseHash, text, next, reason, votes);
+                id, moverId, movedAt, state, baseHash, text, updated, reason, votes);
     }
 
-    public MeetingAmendment withVotes(List<MeetingVote> next) {
+    public MeetingAmendment withVotes(List<MeetingVote> updated) {
         return new MeetingAmendment(
-                id, moverId, movedAt, state, baseHash, text, voting, reason, next);
+                id, moverId, movedAt, state, baseHash, text, voting, reason, updated);
     }
 }

@@ -47,7 +47,7 @@ public record MeetingDetails(
                 message);
     }
 
-    public MeetingDetails withQuorum(@Nullable ObjectNode next) {
+    public MeetingDetails withQuorum(@Nullable ObjectNode newQuorum) {
         return new MeetingDetails(
                 title,
                 form,
@@ -57,7 +57,7 @@ public record MeetingDetails(
                 joining,
                 proxyLimit,
                 paper,
-                next,
+                newQuorum,
                 convener,
                 message);
     }

@@ -60,10 +60,10 @@ public record MeetingItem(
                 || allVotes().anyMatch(vote -> vote.proposalId().equals(subjectId));
     }
 
-    public MeetingItem amendedTo(MeetingText next) {
+    public MeetingItem amendedTo(MeetingText updated) {
         return new MeetingItem(
                 id,
-                next,
+                updated,
                 firstText(),
                 voting,
                 inNotice,
@@ -75,14 +75,14 @@ public record MeetingItem(
                 withdrawn);
     }
 
-    public MeetingItem withNote(String next) {
+    public MeetingItem withNote(String updated) {
         return new MeetingItem(
                 id,
                 text,
                 original,
                 voting,
                 inNotice,
-                next,
+                updated,
                 amendments,
                 votes,
                 number,
@@ -90,13 +90,13 @@ public record MeetingItem(
                 withdrawn);
     }
 
-    public MeetingItem withAmendments(List<MeetingAmendment> next) {
+    public MeetingItem withAmendments(List<MeetingAmendment> updated) {
         return new MeetingItem(
-                id, text, original, voting, inNotice, note, next, votes, number, excluded,
+                id, text, original, voting, inNotice, note, updated, votes, number, excluded,
                 withdrawn);
     }
 
-    public MeetingItem withVotes(List<MeetingVote> next) {
+    public MeetingItem withVotes(List<MeetingVote> updated) {
         return new MeetingItem(
                 id,
                 text,
@@ -105,7 +105,7 @@ public record MeetingItem(
                 inNotice,
                 note,
                 amendments,
-                next,
+                updated,
                 number,
                 excluded,
                 withdrawn);

@@ -80,7 +80,7 @@ public record MeetingVote(
         return noBallots || CANCELED.equals(outcome);
     }
 
-    public MeetingVote decided(String result, @Nullable MeetingMotion next, List<String> won) {
+    public MeetingVote decided(String result, @Nullable MeetingMotion nextRound, List<String> won) {
         return new MeetingVote(
                 proposalId,
                 kind,
@@ -89,7 +89,7 @@ public record MeetingVote(
                 heldAt,
                 excluded,
                 result,
-                next,
+                nextRound,
                 declaration,
                 null,
                 null,
@@ -131,7 +131,7 @@ public record MeetingVote(
                 List.of());
     }
 
-    public MeetingVote withDeclaration(String next) {
+    public MeetingVote withDeclaration(String text) {
         return new MeetingVote(
                 proposalId,
                 kind,
@@ -141,7 +141,7 @@ public record MeetingVote(
                 excluded,
                 outcome,
                 secondRound,
-                next,
+                text,
                 canceledBy,
                 cancelReason,
                 noBallots,

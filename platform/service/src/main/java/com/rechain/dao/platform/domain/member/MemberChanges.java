@@ -42,7 +42,7 @@ public class MemberChanges implements AnnouncementListener {
     }
 
     /** Whether cached memberships may be used now. Check this before each read. */
-    public boolean areKnown() {
+    public boolean isCacheUsable() {
         return announcements.lease().isSettled() && watch.isCurrent();
     }
 
@@ -54,7 +54,7 @@ public class MemberChanges implements AnnouncementListener {
     public void announce(Collection<UUID> accountIds, boolean revokes) {
         long leasesEnd = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();
         List<String> lines = MemberWatch.announcements(accountIds);
-        if (!announcements.tell(Audience.PLATFORM, lines).join() && revokes) {
+        if (!announcements.announce(Audience.PLATFORM, lines).join() && revokes) {
             new CompletableFuture<Boolean>()
                     .completeOnTimeout(true, leasesEnd - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .join();
@@ -62,7 +62,7 @@ public class MemberChanges implements AnnouncementListener {
     }
 
     @Override
-    public void heard(String announcement) {
-        watch.heard(announcement);
+    public void onAnnouncement(String announcement) {
+        watch.onAnnouncement(announcement);
     }
 }

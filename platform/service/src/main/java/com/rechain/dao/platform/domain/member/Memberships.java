@@ -56,29 +56,29 @@ public class Memberships {
     /** The spaces of a person; empty if user-service does not answer. */
     public Optional<List<JoinedSpace>> spacesOf(UUID userId) {
         MemoryFirst.leaveEventLoop();
-        return changes.areKnown() ? cache.get(userId) : users.spacesOf(userId);
+        return changes.isCacheUsable() ? cache.get(userId) : users.spacesOf(userId);
     }
 
     /** Like {@link UserServiceClient#membership}. */
     public Membership find(UUID spaceId, UUID userId) {
-        return remembered(spaceId, userId).orElseGet(() -> users.membership(spaceId, userId));
+        return cached(spaceId, userId).orElseGet(() -> users.membership(spaceId, userId));
     }
 
     /** Like {@link UserServiceClient#exactMembership}. */
     public Membership exact(UUID spaceId, UUID userId) {
-        return remembered(spaceId, userId).orElseGet(() -> users.exactMembership(spaceId, userId));
+        return cached(spaceId, userId).orElseGet(() -> users.exactMembership(spaceId, userId));
     }
 
     /** Whether the local cache has this membership. Never blocks. */
     public boolean isKnownMember(UUID spaceId, UUID userId) {
-        return changes.areKnown()
+        return changes.isCacheUsable()
                 && cache.known(userId).flatMap(spaces -> member(spaces, spaceId)).isPresent();
     }
 
     /** Only memberships come from the cache. For a non-member, user-service decides. */
-    private Optional<Membership> remembered(UUID spaceId, UUID userId) {
+    private Optional<Membership> cached(UUID spaceId, UUID userId) {
         Optional<Membership> member =
-                changes.areKnown()
+                changes.isCacheUsable()
                         ? cache.get(userId).flatMap(spaces -> member(spaces, spaceId))
                         : Optional.empty();
         if (member.isEmpty()) {

@@ -68,15 +68,15 @@ public enum SpaceRole {
     /**
      * Whether this role may set the role or weight of another member.
      *
-     * @param present the member's current role; null if the other one is not a member yet
+     * @param current the member's current role; null if the other one is not a member yet
      * @param next the role that the member gets
      */
-    public boolean mayChange(@Nullable SpaceRole present, SpaceRole next) {
+    public boolean mayChange(@Nullable SpaceRole current, SpaceRole next) {
         return switch (this) {
             case OWNER -> true;
             case ADMIN ->
                     GIVEN_BY_ADMINS.contains(next)
-                            && (present == null || GIVEN_BY_ADMINS.contains(present));
+                            && (current == null || GIVEN_BY_ADMINS.contains(current));
             case MODERATOR, AUTHOR, MEMBER, GUARDIAN -> false;
         };
     }

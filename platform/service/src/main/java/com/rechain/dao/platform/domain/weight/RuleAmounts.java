@@ -34,11 +34,11 @@ public final class RuleAmounts {
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
     private final JsonNode json;
-    private final List<String> places;
+    private final List<String> pointers;
 
     private RuleAmounts(JsonNode json, List<String> candidates) {
         this.json = json;
-        places = candidates.stream().filter(place -> isWeight(json, place)).toList();
+        pointers = candidates.stream().filter(pointer -> isWeight(json, pointer)).toList();
     }
 
     /** The amounts in voting rules. */
@@ -52,7 +52,7 @@ public final class RuleAmounts {
                 settings,
                 Stream.concat(
                                 Stream.of("/proposing/threshold"),
-                                IN_RULES.stream().map(place -> "/defaultRules" + place))
+                                IN_RULES.stream().map(pointer -> "/defaultRules" + pointer))
                         .toList());
     }
 
@@ -69,28 +69,28 @@ public final class RuleAmounts {
 
     /** Whether the JSON means the same with any decimals. */
     public boolean isEmpty() {
-        return places.isEmpty();
+        return pointers.isEmpty();
     }
 
     public Conversion convert(int from, int to) {
         JsonNode copy = json.deepCopy();
-        for (String place : from == to ? List.<String>of() : places) {
-            int last = place.lastIndexOf('/');
-            ObjectNode parent = (ObjectNode) copy.at(place.substring(0, last));
+        for (String pointer : from == to ? List.<String>of() : pointers) {
+            int last = pointer.lastIndexOf('/');
+            ObjectNode parent = (ObjectNode) copy.at(pointer.substring(0, last));
             boolean fits =
-                    place.contains(ROOTS)
+                    pointer.contains(ROOTS)
                             ? convertRoots(parent, from, to)
-                            : convertAmount(parent, place.substring(last + 1), from, to);
+                            : convertAmount(parent, pointer.substring(last + 1), from, to);
             if (!fits) {
-                return new Conversion.Unfit(place.substring(1).replace('/', '.'));
+                return new Conversion.Unfit(pointer.substring(1).replace('/', '.'));
             }
         }
         return new Conversion.Converted(copy);
     }
 
-    private static boolean isWeight(JsonNode json, String place) {
-        String base = json.at(place.substring(0, place.lastIndexOf('/'))).path("base").asText();
-        return isAboveZero(json.at(place)) && !COUNTS_PEOPLE.contains(base);
+    private static boolean isWeight(JsonNode json, String pointer) {
+        String base = json.at(pointer.substring(0, pointer.lastIndexOf('/'))).path("base").asText();
+        return isAboveZero(json.at(pointer)) && !COUNTS_PEOPLE.contains(base);
     }
 
     private static boolean isAboveZero(JsonNode value) {

@@ -40,7 +40,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     private static final String SCHEME = "Bearer ";
 
     /** The size of the cache of verified tokens. An entry takes about 300 bytes. */
-    private static final int REMEMBERED_TOKENS = 20_000;
+    private static final int TOKEN_CACHE_SIZE = 20_000;
 
     private final AccessTokenVerifier verifier;
     private final ScopeCheck scopes;
@@ -50,7 +50,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
         scopes =
                 new ScopeCheck(
                         id -> votes.isResolvable() ? votes.get().meetingOf(id) : Optional.empty());
-        verifier = new AccessTokenVerifier(keys, clock, REMEMBERED_TOKENS, ended::contains);
+        verifier = new AccessTokenVerifier(keys, clock, TOKEN_CACHE_SIZE, ended::contains);
     }
 
     @Override
@@ -101,7 +101,7 @@ public class BearerTokenMechanism implements HttpAuthenticationMechanism {
     }
 
     private static Uni<SecurityIdentity> anonymous(RoutingContext context, TokenFlaw flaw) {
-        CurrentCaller.note(context, flaw);
+        CurrentCaller.recordFlaw(context, flaw);
         return Uni.createFrom().nullItem();
     }
 

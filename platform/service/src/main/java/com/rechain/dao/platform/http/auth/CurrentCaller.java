@@ -23,7 +23,7 @@ public class CurrentCaller {
         this.request = request;
     }
 
-    static void note(RoutingContext request, TokenFlaw flaw) {
+    static void recordFlaw(RoutingContext request, TokenFlaw flaw) {
         request.put(FLAW, flaw);
     }
 

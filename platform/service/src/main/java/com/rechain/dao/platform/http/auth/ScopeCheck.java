@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScopeCheck {
 
-    private static final int REMEMBERED_VOTES = 10_000;
+    private static final int MAX_CACHED_VOTES = 10_000;
 
     // A vote never changes its meeting. Proposals without one are not cached: they may be new.
     private final AsyncLoadingCache<UUID, @Nullable UUID> meetings;
@@ -24,7 +24,7 @@ final class ScopeCheck {
     ScopeCheck(MeetingVotes votes) {
         meetings =
                 Caffeine.newBuilder()
-                        .maximumSize(REMEMBERED_VOTES)
+                        .maximumSize(MAX_CACHED_VOTES)
                         .executor(Thread::startVirtualThread)
                         .<UUID, @Nullable UUID>buildAsync(
                                 proposalId -> votes.meetingOf(proposalId).orElse(null));

@@ -33,12 +33,12 @@ final class XlsxCells {
         xml.setLength(0);
         xml.append("<row>");
         for (Object value : values) {
-            cell(value);
+            appendCell(value);
         }
         return xml.append("</row>").toString().getBytes(UTF_8);
     }
 
-    private void cell(@Nullable Object value) {
+    private void appendCell(@Nullable Object value) {
         if (value == null) {
             xml.append("<c/>");
             return;
@@ -90,13 +90,13 @@ final class XlsxCells {
                 case '<' -> xml.append("&lt;");
                 case '>' -> xml.append("&gt;");
                 case '\t', '\n' -> xml.append((char) c);
-                default -> other(c);
+                default -> appendCharacter(c);
             }
         }
     }
 
     /** Adds a character, or its escape if XML cannot contain it. */
-    private void other(int c) {
+    private void appendCharacter(int c) {
         if (c < ' ') {
             xml.append("_x%04X_".formatted(c));
         } else if (Character.getType(c) == Character.SURROGATE || c == 0xFFFE || c == 0xFFFF) {

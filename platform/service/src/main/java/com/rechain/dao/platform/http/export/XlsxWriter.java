@@ -38,9 +38,9 @@ final class XlsxWriter implements TableWriter {
     private final ZipOutputStream zip;
     private final XlsxCells cells = new XlsxCells();
     private final XlsxColumns columns = new XlsxColumns();
-    private final int mostRows;
+    private final int maxRows;
     private @Nullable List<byte[]> waiting = new ArrayList<>();
-    private byte[] names = {};
+    private byte[] headerRow = {};
     private int rows;
     private int sheets;
 
@@ -49,8 +49,8 @@ final class XlsxWriter implements TableWriter {
     }
 
     /** A writer that begins a new sheet after the given number of rows. */
-    XlsxWriter(OutputStream output, int mostRows) throws IOException {
-        this.mostRows = mostRows;
+    XlsxWriter(OutputStream output, int maxRows) throws IOException {
+        this.maxRows = maxRows;
         zip = new ZipOutputStream(output, UTF_8);
         beginSheet();
     }
@@ -58,8 +58,8 @@ final class XlsxWriter implements TableWriter {
     @Override
     public void row(@Nullable Object... values) throws IOException {
         byte[] row = cells.row(values);
-        if (names.length == 0) {
-            names = row;
+        if (headerRow.length == 0) {
+            headerRow = row;
         }
         if (waiting == null) {
             add(row);
@@ -97,11 +97,11 @@ final class XlsxWriter implements TableWriter {
     }
 
     private void add(byte[] row) throws IOException {
-        if (rows == mostRows) {
+        if (rows == maxRows) {
             endSheet();
             beginSheet();
             writeColumns();
-            write(names);
+            write(headerRow);
         }
         write(row);
     }

@@ -54,16 +54,16 @@ final class ConstraintProblems {
      * The path of a field, without the names of the method and the body parameter, which mean
      * nothing to a caller.
      *
-     * @param ofAll whether the last step is a check of several fields together, not a field
+     * @param isCrossField whether the last step is a check of several fields together, not a field
      */
-    private static String field(Path path, boolean ofAll) {
+    private static String field(Path path, boolean isCrossField) {
         List<Path.Node> nodes = StreamSupport.stream(path.spliterator(), false).toList();
-        List<Path.Node> told =
+        List<Path.Node> visible =
                 nodes.stream().filter(node -> node.getKind() != ElementKind.METHOD).toList();
-        boolean withinBody = told.size() > 1 && told.getFirst().getKind() == ElementKind.PARAMETER;
+        boolean withinBody = visible.size() > 1 && visible.getFirst().getKind() == ElementKind.PARAMETER;
         List<String> steps =
-                told.stream().skip(withinBody ? 1 : 0).map(Path.Node::toString).toList();
-        List<String> fields = ofAll ? steps.subList(0, steps.size() - 1) : steps;
+                visible.stream().skip(withinBody ? 1 : 0).map(Path.Node::toString).toList();
+        List<String> fields = isCrossField ? steps.subList(0, steps.size() - 1) : steps;
         return fields.isEmpty() ? "body" : String.join(".", fields);
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains how a JSON value of the wrong type has to be written. */
 final class ExpectedForm {
-    private static final int LONGEST = 60;
+    private static final int MAX_QUOTED_LENGTH = 60;
 
     private ExpectedForm() {}
 
@@ -66,8 +66,8 @@ final class ExpectedForm {
     private static String insteadOf(@Nullable Object given) {
         return switch (given) {
             case null -> "";
-            case String text when text.length() > LONGEST ->
-                    ", not \"" + text.substring(0, text.offsetByCodePoints(0, LONGEST / 2)) + "…\"";
+            case String text when text.length() > MAX_QUOTED_LENGTH ->
+                    ", not \"" + text.substring(0, text.offsetByCodePoints(0, MAX_QUOTED_LENGTH / 2)) + "…\"";
             case String text -> ", not \"" + text + "\"";
             default -> ", not " + given;
         };

@@ -33,7 +33,7 @@ final class JsonProblems {
             // A number that is too large for its type, such as 99999999999 for an int.
             case JsonMappingException mapping
                     when mapping.getCause() instanceof InputCoercionException ->
-                    broken(mapping, "type", "must be a whole number with fewer digits");
+                    fieldProblem(mapping, "type", "must be a whole number with fewer digits");
             // Invalid JSON is recognised by its cause, however deep in the body it is.
             case JsonMappingException mapping
                     when mapping.getCause() instanceof StreamConstraintsException cause ->
@@ -42,12 +42,12 @@ final class JsonProblems {
                     when mapping.getCause() instanceof StreamReadException cause ->
                     unreadable(cause);
             case UnrecognizedPropertyException unknown ->
-                    broken(unknown, "known-field", "is not known here" + known(unknown));
+                    fieldProblem(unknown, "known-field", "is not known here" + known(unknown));
             case MismatchedInputException time when time.getTargetType() == Instant.class ->
                     unreadableTime(time);
             case MismatchedInputException mismatch ->
-                    broken(mismatch, "type", ExpectedForm.message(mismatch));
-            case JsonMappingException mapping -> broken(mapping, "value", "has an invalid value");
+                    fieldProblem(mismatch, "type", ExpectedForm.message(mismatch));
+            case JsonMappingException mapping -> fieldProblem(mapping, "value", "has an invalid value");
             case StreamConstraintsException _ ->
                     PlatformProblem.MALFORMED_REQUEST.with(
                             "The body is nested too deeply, or a name, number or text in it is too long.");
@@ -65,11 +65,11 @@ final class JsonProblems {
                 .because(field, "type", message);
     }
 
-    private static Problem broken(JsonMappingException e, String rule, String message) {
-        return broken(FieldPath.of(e.getPath()), rule, message);
+    private static Problem fieldProblem(JsonMappingException e, String rule, String message) {
+        return fieldProblem(FieldPath.of(e.getPath()), rule, message);
     }
 
-    private static Problem broken(String field, String rule, String message) {
+    private static Problem fieldProblem(String field, String rule, String message) {
         return PlatformProblem.MALFORMED_REQUEST
                 .with("%s %s.".formatted(field, message))
                 .because(field, rule, message);
@@ -90,11 +90,11 @@ final class JsonProblems {
         // The parser distinguishes these errors only by their messages.
         String reason = String.valueOf(e.getOriginalMessage());
         if (reason.startsWith("Duplicate field")) {
-            return broken(FieldPath.of(e.getProcessor()), "unique", "must appear only once");
+            return fieldProblem(FieldPath.of(e.getProcessor()), "unique", "must appear only once");
         }
         if (reason.startsWith("Invalid UTF-8")) {
             String message = "must be in UTF-8; this looks like Latin-1 or Windows-1252" + place;
-            return broken(FieldPath.of(e.getProcessor()), "encoding", message);
+            return fieldProblem(FieldPath.of(e.getProcessor()), "encoding", message);
         }
         return PlatformProblem.MALFORMED_REQUEST.with("The body is not valid JSON" + place + ".");
     }

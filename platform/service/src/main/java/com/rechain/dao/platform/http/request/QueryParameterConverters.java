@@ -27,8 +27,8 @@ public class QueryParameterConverters implements ParamConverterProvider {
             Map.of(
                     Integer.class, Integer::valueOf,
                     Long.class, Long::valueOf,
-                    Boolean.class, QueryParameterConverters::truth,
-                    boolean.class, QueryParameterConverters::truth,
+                    Boolean.class, QueryParameterConverters::parseBoolean,
+                    boolean.class, QueryParameterConverters::parseBoolean,
                     UUID.class, UUID::fromString);
 
     @Override
@@ -41,7 +41,7 @@ public class QueryParameterConverters implements ParamConverterProvider {
                 : name(annotations).map(name -> new Named<>(name, reader)).orElse(null);
     }
 
-    private static Boolean truth(String text) {
+    private static Boolean parseBoolean(String text) {
         return switch (text) {
             case "true" -> true;
             case "false" -> false;

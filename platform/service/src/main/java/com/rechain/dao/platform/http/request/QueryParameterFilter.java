@@ -96,16 +96,16 @@ public class QueryParameterFilter {
         for (Parameter parameter : method.getParameters()) {
             if (parameter.isAnnotationPresent(BeanParam.class)) {
                 for (Field field : parameter.getType().getDeclaredFields()) {
-                    note(names, field, field.getType());
+                    addParameter(names, field, field.getType());
                 }
             } else {
-                note(names, parameter, parameter.getType());
+                addParameter(names, parameter, parameter.getType());
             }
         }
         return names;
     }
 
-    private static void note(
+    private static void addParameter(
             SortedMap<String, Boolean> names, AnnotatedElement element, Class<?> type) {
         QueryParam query = element.getAnnotation(QueryParam.class);
         if (query != null) {

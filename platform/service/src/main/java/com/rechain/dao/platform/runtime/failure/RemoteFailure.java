@@ -9,7 +9,7 @@ import org.jboss.resteasy.reactive.ResteasyReactiveClientProblem;
  * ours.
  */
 public final class RemoteFailure {
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
 
     private RemoteFailure() {}
 
@@ -20,7 +20,7 @@ public final class RemoteFailure {
     public static boolean isCauseOf(Throwable failure) {
         int depth = 0;
         for (Throwable cause = failure;
-                cause != null && depth < DEEPEST;
+                cause != null && depth < MAX_CAUSE_DEPTH;
                 cause = cause.getCause(), depth++) {
             if (cause instanceof ProcessingException
                     || cause instanceof FaultToleranceException

@@ -47,7 +47,7 @@ public final class Unavailability {
                     "VT14003");
     // Not transient, although Vitess reports it with the code of an interrupted statement.
     private static final String ACROSS_SHARDS = "multi-db transaction attempted";
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
 
     private Unavailability() {}
 
@@ -61,7 +61,7 @@ public final class Unavailability {
     }
 
     private static boolean isCauseOf(@Nullable Throwable failure, int depth) {
-        if (failure == null || depth > DEEPEST) {
+        if (failure == null || depth > MAX_CAUSE_DEPTH) {
             return false;
         }
         if (isUnavailability(failure) || isCauseOf(failure.getCause(), depth + 1)) {

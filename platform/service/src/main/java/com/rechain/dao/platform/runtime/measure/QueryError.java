@@ -22,7 +22,7 @@ enum QueryError {
     private static final int DEADLOCK_FOUND = 1213;
     private static final int STATEMENT_TIMEOUT = 3024;
     private static final int STATEMENT_TIMEOUT_MARIADB = 1969;
-    private static final int DEEPEST = 10;
+    private static final int MAX_CAUSE_DEPTH = 10;
 
     static QueryError of(Throwable thrown) {
         if (isTimeout(thrown)) {
@@ -54,7 +54,7 @@ enum QueryError {
     private static boolean isTimeout(@Nullable Throwable thrown) {
         int depth = 0;
         for (Throwable cause = thrown;
-                cause != null && depth < DEEPEST;
+                cause != null && depth < MAX_CAUSE_DEPTH;
                 cause = cause.getCause(), depth++) {
             if (cause instanceof SocketTimeoutException) {
                 return true;

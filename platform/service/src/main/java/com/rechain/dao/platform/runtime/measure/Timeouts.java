@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @Startup
 @ApplicationScoped
 public class Timeouts {
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
     // The message of the connection pool; its exceptions have neither a state nor a code.
     private static final String NO_CONNECTION_IN_TIME = "cquisition timeout";
 
@@ -54,7 +54,7 @@ public class Timeouts {
         boolean sql = false;
         int depth = 0;
         for (Throwable cause = failure;
-                cause != null && depth < DEEPEST;
+                cause != null && depth < MAX_CAUSE_DEPTH;
                 cause = cause.getCause(), depth++) {
             sql |= cause instanceof SQLException;
             if (cause instanceof SQLException && meansNoConnection(cause.getMessage())) {

@@ -7,7 +7,7 @@ import java.util.List;
 /** Checks that the internal secret is long enough to be hard to guess. */
 @ApplicationScoped
 public class InternalSecretCheck implements ProductionCheck {
-    private static final int SHORTEST = 24;
+    private static final int MIN_LENGTH = 24;
 
     private final InternalConfig config;
 
@@ -18,12 +18,12 @@ public class InternalSecretCheck implements ProductionCheck {
     @Override
     public List<Finding> findings() {
         int length = config.secret().map(String::length).orElse(0);
-        return length >= SHORTEST
+        return length >= MIN_LENGTH
                 ? List.of()
                 : List.of(
                         Finding.stop(
                                 "dao.internal.secret (DAO_INTERNAL_SECRET) must have at least "
-                                        + SHORTEST
+                                        + MIN_LENGTH
                                         + " characters"));
     }
 }

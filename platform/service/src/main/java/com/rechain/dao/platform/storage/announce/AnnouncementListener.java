@@ -4,10 +4,10 @@ package com.rechain.dao.platform.storage.announce;
 @FunctionalInterface
 public interface AnnouncementListener {
     /** Applies one announcement, or ignores it. It may come twice. Must not block. */
-    void heard(String announcement);
+    void onAnnouncement(String announcement);
 
     /** Called after a gap in which announcements may have been missed. Must not block. */
-    default void missed() {}
+    default void onGap() {}
 
     /** Called once a second, on a thread that may block for a moment. */
     default void everySecond() {}

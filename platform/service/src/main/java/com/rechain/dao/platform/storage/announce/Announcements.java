@@ -70,7 +70,7 @@ public class Announcements {
         Subscription subscription = current;
         if (subscription != null) {
             subscription.end();
-            bestEffort.send(publishing(Channels.PLATFORM, "bye " + instance));
+            bestEffort.send(publishCommand(Channels.PLATFORM, "bye " + instance));
         }
     }
 
@@ -106,7 +106,7 @@ public class Announcements {
      * @return completes when all instances have applied them or lost their lease; with true if
      * every instance with a lease has certainly applied them
      */
-    public CompletableFuture<Boolean> tell(Audience audience, List<String> announcements) {
+    public CompletableFuture<Boolean> announce(Audience audience, List<String> announcements) {
         announcements.forEach(this::apply);
         Receipts.Awaited awaited = receipts.expect(audience);
         publish(
@@ -126,7 +126,7 @@ public class Announcements {
             if (subscription == null || subscription.isLost()) {
                 subscribeAgain(subscription);
             } else if (subscription.isReceiving()) {
-                beat();
+                sendHeartbeat();
             }
             listeners.forEach(AnnouncementListener::everySecond);
         } catch (RuntimeException e) {
@@ -146,9 +146,9 @@ public class Announcements {
         fresh.begin(redis);
     }
 
-    private void beat() {
+    private void sendHeartbeat() {
         send(
-                publishing(
+                publishCommand(
                         Channels.PLATFORM,
                         "beat " + instance + " " + System.nanoTime() + " " + service));
     }
@@ -159,9 +159,9 @@ public class Announcements {
      */
     private void publish(String channel, String message) {
         if (lease.holds()) {
-            send(publishing(channel, message));
+            send(publishCommand(channel, message));
         } else {
-            bestEffort.sendLater(publishing(channel, message));
+            bestEffort.sendLater(publishCommand(channel, message));
         }
     }
 
@@ -171,12 +171,12 @@ public class Announcements {
                 .with(_ -> {}, e -> LOG.debugf("Failed to publish: %s", e.toString()));
     }
 
-    private static Request publishing(String channel, String message) {
+    private static Request publishCommand(String channel, String message) {
         return Request.cmd(Command.PUBLISH).arg(channel).arg(message);
     }
 
     private void apply(String announcement) {
-        listeners.forEach(listener -> listener.heard(announcement));
+        listeners.forEach(listener -> listener.onAnnouncement(announcement));
     }
 
     /** Handles messages of the form: kind, sender, number, payload. */
@@ -184,8 +184,8 @@ public class Announcements {
         @Override
         public void subscribed() {
             lease.begin();
-            listeners.forEach(AnnouncementListener::missed);
-            beat();
+            listeners.forEach(AnnouncementListener::onGap);
+            sendHeartbeat();
         }
 
         @Override
@@ -197,24 +197,24 @@ public class Announcements {
         public void received(String message) {
             String[] parts = message.split(" ", 4);
             switch (parts[0]) {
-                case "beat" -> beaten(parts[1], Long.parseLong(parts[2]), parts[3]);
-                case "tell" -> told(parts[1], Long.parseLong(parts[2]), parts[3]);
+                case "beat" -> onHeartbeat(parts[1], Long.parseLong(parts[2]), parts[3]);
+                case "tell" -> onAnnouncements(parts[1], Long.parseLong(parts[2]), parts[3]);
                 case "ack" -> receipts.received(Long.parseLong(parts[2]), parts[1]);
                 case "bye" -> lease.left(parts[1]);
-                case "echo" -> lease.heardOlderVersion();
+                case "echo" -> lease.recordOlderVersion();
                 default -> apply(message);
             }
         }
 
-        private void beaten(String sender, long sentAt, String itsService) {
+        private void onHeartbeat(String sender, long sentAt, String itsService) {
             if (sender.equals(instance)) {
                 lease.renew(sentAt);
             } else {
-                lease.heard(sender, itsService);
+                lease.recordHeartbeat(sender, itsService);
             }
         }
 
-        private void told(String sender, long number, String announcements) {
+        private void onAnnouncements(String sender, long number, String announcements) {
             if (sender.equals(instance)) {
                 receipts.received(number, null);
             } else {

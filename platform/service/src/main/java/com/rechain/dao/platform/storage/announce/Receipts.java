@@ -45,7 +45,7 @@ final class Receipts {
          * Records a receipt, and returns whether all have arrived. The required ones are fixed when
          * our own copy (null) comes back, because all earlier heartbeats are known by then.
          */
-        private synchronized boolean isCompletedBy(@Nullable String instance) {
+        private synchronized boolean recordReceipt(@Nullable String instance) {
             if (instance == null) {
                 needed = lease.holders(audience).keySet();
             } else {
@@ -57,17 +57,17 @@ final class Receipts {
 
     /** Starts waiting for acknowledgements, at most until all current leases have expired. */
     Awaited expect(Audience audience) {
-        Awaited one = new Awaited(audience);
+        Awaited pending = new Awaited(audience);
         // Without its own lease, this instance assumes that the others cannot renew theirs either.
         long longest =
                 lease.holds()
                         ? AnnouncementLease.LENGTH.toNanos()
                         : lease.holders(audience).values().stream().max(Long::compare).orElse(0L);
-        awaited.put(one.number, one);
-        one.heardByAll
+        awaited.put(pending.number, pending);
+        pending.heardByAll
                 .completeOnTimeout(false, longest, TimeUnit.NANOSECONDS)
-                .thenRun(() -> awaited.remove(one.number));
-        return one;
+                .thenRun(() -> awaited.remove(pending.number));
+        return pending;
     }
 
     /**
@@ -75,9 +75,9 @@ final class Receipts {
      * @param instance null for this one
      */
     void received(long number, @Nullable String instance) {
-        Awaited one = awaited.get(number);
-        if (one != null && one.isCompletedBy(instance)) {
-            one.heardByAll.complete(lease.isSettled());
+        Awaited pending = awaited.get(number);
+        if (pending != null && pending.recordReceipt(instance)) {
+            pending.heardByAll.complete(lease.isSettled());
         }
     }
 }

@@ -48,7 +48,7 @@ final class Subscription {
     }
 
     void end() {
-        lose();
+        markLost();
         RedisConnection held = connection;
         if (held != null) {
             held.closeAndForget();
@@ -75,7 +75,7 @@ final class Subscription {
             return;
         }
         connected.handler(this::receive);
-        connected.endHandler(this::lose);
+        connected.endHandler(this::markLost);
         connected.exceptionHandler(this::fail);
         Request subscribe = Request.cmd(Command.SUBSCRIBE);
         channels.forEach(subscribe::arg);
@@ -98,10 +98,10 @@ final class Subscription {
 
     private void fail(Throwable e) {
         LOG.debugf("Failed to receive announcements; will subscribe again: %s", e.toString());
-        lose();
+        markLost();
     }
 
-    private void lose() {
+    private void markLost() {
         if (over.compareAndSet(false, true)) {
             listener.lost();
         }

@@ -53,7 +53,7 @@ public class IdempotencyKeys {
         for (int attempt = 1; ; attempt++) {
             try {
                 return QuarkusTransaction.requiringNew()
-                        .call(() -> claimed(request) ? first(request, action) : again(request));
+                        .call(() -> tryClaim(request) ? runAndStore(request, action) : replayStored(request));
             } catch (NoSuccess e) {
                 return e.response;
             } catch (ClaimLost e) {
@@ -64,7 +64,7 @@ public class IdempotencyKeys {
         }
     }
 
-    private Response first(IdempotentRequest request, Supplier<Response> action) {
+    private Response runAndStore(IdempotentRequest request, Supplier<Response> action) {
         Response response = action.get();
         if (response.getStatus() / 100 != 2) {
             throw new NoSuccess(response);
@@ -86,7 +86,7 @@ public class IdempotencyKeys {
                 : same.entity(answer.body()).type(MediaType.APPLICATION_JSON).build();
     }
 
-    private Response again(IdempotentRequest request) {
+    private Response replayStored(IdempotentRequest request) {
         StoredResponse answer = stored(request);
         if (!MessageDigest.isEqual(answer.requestHash(), request.hash())) {
             return ProblemResponses.of(
@@ -108,7 +108,7 @@ public class IdempotencyKeys {
                 : response.entity(answer.body()).type(MediaType.APPLICATION_JSON).build();
     }
 
-    private boolean claimed(IdempotentRequest request) {
+    private boolean tryClaim(IdempotentRequest request) {
         try (Connection connection = primary.getConnection()) {
             return IdempotencyRows.claim(connection, request, clock.instant());
         } catch (SQLTransactionRollbackException e) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * so one connection is enough for any number of callers. Safe for use by many threads.
  */
 public final class CallBatcher<Q, A> {
-    private static final int LARGEST_GROUP = 500;
+    private static final int MAX_BATCH_SIZE = 500;
 
     private final Function<List<Q>, CompletableFuture<List<A>>> call;
     private final Queue<Waiting<Q, A>> waiting = new ArrayDeque<>();
@@ -42,8 +42,8 @@ public final class CallBatcher<Q, A> {
 
     /** Sends one batch after the other, until no lookup is waiting. */
     private void callAll() {
-        for (List<Waiting<Q, A>> group = next(); !group.isEmpty(); group = next()) {
-            List<Waiting<Q, A>> called = group;
+        for (List<Waiting<Q, A>> batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
+            List<Waiting<Q, A>> called = batch;
             CompletableFuture<List<A>> answers =
                     call.apply(called.stream().map(Waiting::question).toList());
             if (!answers.isDone()) {
@@ -57,27 +57,27 @@ public final class CallBatcher<Q, A> {
         }
     }
 
-    private synchronized List<Waiting<Q, A>> next() {
-        List<Waiting<Q, A>> group = new ArrayList<>();
-        while (group.size() < LARGEST_GROUP && !waiting.isEmpty()) {
-            group.add(waiting.remove());
+    private synchronized List<Waiting<Q, A>> takeBatch() {
+        List<Waiting<Q, A>> batch = new ArrayList<>();
+        while (batch.size() < MAX_BATCH_SIZE && !waiting.isEmpty()) {
+            batch.add(waiting.remove());
         }
-        underWay = !group.isEmpty();
-        return group;
+        underWay = !batch.isEmpty();
+        return batch;
     }
 
     private static <Q, A> void answer(
-            List<Waiting<Q, A>> group, @Nullable List<A> answers, @Nullable Throwable failure) {
-        for (int i = 0; i < group.size(); i++) {
+            List<Waiting<Q, A>> batch, @Nullable List<A> answers, @Nullable Throwable failure) {
+        for (int i = 0; i < batch.size(); i++) {
             if (answers == null) {
-                group.get(i)
+                batch.get(i)
                         .answer()
                         .completeExceptionally(
                                 failure == null
                                         ? new IllegalStateException("no answers")
                                         : failure);
             } else {
-                group.get(i).answer().complete(answers.get(i));
+                batch.get(i).answer().complete(answers.get(i));
             }
         }
     }

@@ -72,14 +72,14 @@ public class ReplicaReads {
             try {
                 return onReplica(state, query);
             } catch (SQLException e) {
-                rethrowUnlessAway(e);
+                rethrowUnlessUnavailable(e);
                 monitor.reportFailure();
             }
         }
         try {
             return onPrimary(required, query);
         } catch (SQLException e) {
-            rethrowUnlessAway(e);
+            rethrowUnlessUnavailable(e);
             return withoutPrimary(required, query, e);
         }
     }
@@ -111,7 +111,7 @@ public class ReplicaReads {
             try {
                 return onReplica(state, query);
             } catch (SQLException e) {
-                rethrowUnlessAway(e);
+                rethrowUnlessUnavailable(e);
                 cause.addSuppressed(e);
             }
         }
@@ -127,7 +127,7 @@ public class ReplicaReads {
         metrics.counter("dao.reads", "database", database).increment();
     }
 
-    private static void rethrowUnlessAway(SQLException e) {
+    private static void rethrowUnlessUnavailable(SQLException e) {
         if (!Unavailability.isCauseOf(e)) {
             throw new IllegalStateException("Failed to read from the database", e);
         }

@@ -37,34 +37,34 @@ public class ExpiredRows {
     /**
      * Deletes all rows that are older than {@code kept}.
      *
-     * @param time the column with the age of a row; an index must begin with it
+     * @param column the column with the age of a row; an index must begin with it
      * @param kept how long rows are kept
      * @return the number of deleted rows
      */
-    public long delete(String table, String time, Duration kept) throws SQLException {
+    public long delete(String table, String column, Duration kept) throws SQLException {
         LocalDateTime limit = Columns.dateTime(clock.instant().minus(kept));
         long deleted = 0;
         try (Connection connection = primary.getConnection();
                 PreparedStatement end =
-                        connection.prepareStatement(END_OF_STEP.formatted(table, time))) {
+                        connection.prepareStatement(END_OF_STEP.formatted(table, column))) {
             end.setObject(1, limit);
             while (true) {
                 try (ResultSet row = end.executeQuery()) {
                     if (!row.next()) {
-                        return deleted + delete(connection, table, time, "<", limit);
+                        return deleted + delete(connection, table, column, "<", limit);
                     }
                     LocalDateTime until = row.getObject(1, LocalDateTime.class);
-                    deleted += delete(connection, table, time, "<=", until);
+                    deleted += delete(connection, table, column, "<=", until);
                 }
             }
         }
     }
 
     private static int delete(
-            Connection connection, String table, String time, String until, LocalDateTime instant)
+            Connection connection, String table, String column, String until, LocalDateTime instant)
             throws SQLException {
         try (PreparedStatement delete =
-                connection.prepareStatement(DELETE.formatted(table, time, until))) {
+                connection.prepareStatement(DELETE.formatted(table, column, until))) {
             delete.setObject(1, instant);
             return delete.executeUpdate();
         }

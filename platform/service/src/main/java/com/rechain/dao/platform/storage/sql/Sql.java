@@ -66,19 +66,19 @@ public final class Sql {
     }
 
     /** All rows, in the order of the database. */
-    public <T> List<T> list(Connection connection, SqlFunction<ResultSet, T> form)
+    public <T> List<T> list(Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection)) {
-            return read(statement.executeQuery(), form);
+            return read(statement.executeQuery(), mapper);
         }
     }
 
-    private static <T> List<T> read(ResultSet result, SqlFunction<ResultSet, T> form)
+    private static <T> List<T> read(ResultSet result, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (ResultSet row = result) {
             List<T> rows = new ArrayList<>();
             while (row.next()) {
-                rows.add(form.apply(row));
+                rows.add(mapper.apply(row));
             }
             return rows;
         }
@@ -105,11 +105,11 @@ public final class Sql {
     }
 
     /** The first row, if there is one. */
-    public <T> Optional<T> first(Connection connection, SqlFunction<ResultSet, T> form)
+    public <T> Optional<T> first(Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection);
                 ResultSet row = statement.executeQuery()) {
-            return row.next() ? Optional.of(form.apply(row)) : Optional.empty();
+            return row.next() ? Optional.of(mapper.apply(row)) : Optional.empty();
         }
     }
 
@@ -137,12 +137,12 @@ public final class Sql {
     }
 
     /** Like {@link #list}, but the same round trip first runs {@code before}, a non-query. */
-    public <T> List<T> listAfter(Sql before, Connection connection, SqlFunction<ResultSet, T> form)
+    public <T> List<T> listAfter(Sql before, Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement both = joined(List.of(before, this), ";\n").prepare(connection)) {
             both.execute();
             both.getMoreResults();
-            return read(both.getResultSet(), form);
+            return read(both.getResultSet(), mapper);
         }
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UniqueKey {
     private static final int DUPLICATE_ENTRY = 1062;
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
 
     // MySQL writes 'table.key', MariaDB 'key'.
     private static final Pattern NAME = Pattern.compile("for key '(?:[^'.]+\\.)?([^']+)'");
@@ -23,7 +23,7 @@ public final class UniqueKey {
     public static Optional<String> violatedBy(@Nullable Throwable failure) {
         int depth = 0;
         for (Throwable cause = failure;
-                cause != null && depth < DEEPEST;
+                cause != null && depth < MAX_CAUSE_DEPTH;
                 cause = cause.getCause(), depth++) {
             if (cause instanceof SQLException e && e.getErrorCode() == DUPLICATE_ENTRY) {
                 return nameIn(String.valueOf(e.getMessage()));

@@ -122,7 +122,7 @@ class InboxIT {
         try {
             send(event, note, NoteHandler.TYPE, "{\"title\":\"late\"}");
             // More often than an event is tried after a failure of another kind.
-            await().atMost(LIMIT).until(() -> failures.get() > EventDispatcher.TRIES);
+            await().atMost(LIMIT).until(() -> failures.get() > EventDispatcher.MAX_ATTEMPTS);
         } finally {
             log.setFilter(null);
             backing.primary().server().start();

@@ -46,7 +46,7 @@ class ScheduledWorkIT {
     @Test
     void aQuietInstanceWorksSeldomUntilARequestComes() {
         await().atMost(LIMIT).until(scheduler::isRunning);
-        activity.noteAt(System.nanoTime() - Duration.ofHours(2).toNanos());
+        activity.recordUseAt(System.nanoTime() - Duration.ofHours(2).toNanos());
         try {
             await().atMost(LIMIT).until(() -> !scheduler.isRunning());
             int runs = FailingTask.RUNS.get();
@@ -60,7 +60,7 @@ class ScheduledWorkIT {
 
             assertThat(activity.isQuiet()).isFalse();
         } finally {
-            activity.note();
+            activity.recordUse();
         }
         await().atMost(LIMIT).until(() -> scheduler.isRunning() && monitor.state().reachable());
     }

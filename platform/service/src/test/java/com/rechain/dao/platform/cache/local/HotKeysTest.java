@@ -10,9 +10,9 @@ class HotKeysTest {
     void theSampleFindsTheMostReadKeys() {
         HotKeys<String> keys = new HotKeys<>();
         for (int i = 0; i < 20_000; i++) {
-            keys.read("hot");
+            keys.countRead("hot");
             if (i % 100 == 0) {
-                keys.read("cold");
+                keys.countRead("cold");
             }
         }
 
@@ -26,7 +26,7 @@ class HotKeysTest {
     void memoryIsBoundedForAnyNumberOfKeys() {
         HotKeys<Integer> keys = new HotKeys<>();
         for (int i = 0; i < 200_000; i++) {
-            keys.read(i);
+            keys.countRead(i);
         }
 
         assertThat(keys.drain()).hasSizeLessThanOrEqualTo(2_048);

@@ -121,7 +121,7 @@ class LocalTierTest {
     }
 
     private int invalidate(LocalTier<String, String> tier, String tag, long version) {
-        stamps.invalidated(tag, version);
+        stamps.recordInvalidation(tag, version);
         return tier.invalidate(tag, version);
     }
 

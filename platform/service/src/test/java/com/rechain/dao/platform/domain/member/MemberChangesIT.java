@@ -28,7 +28,7 @@ class MemberChangesIT {
 
     @BeforeEach
     void listen() {
-        await().atMost(LIMIT).until(changes::areKnown);
+        await().atMost(LIMIT).until(changes::isCacheUsable);
         caches.observe((tag, _) -> invalidated.add(tag));
     }
 
@@ -43,7 +43,7 @@ class MemberChangesIT {
     void withoutTheListMemoryIsNotUsedAlthoughRedisWorks() {
         source.listMembers(false);
         try {
-            await().atMost(LIMIT).until(() -> !changes.areKnown());
+            await().atMost(LIMIT).until(() -> !changes.isCacheUsable());
         } finally {
             source.listMembers(true);
         }

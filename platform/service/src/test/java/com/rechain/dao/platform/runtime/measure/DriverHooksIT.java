@@ -97,7 +97,7 @@ class DriverHooksIT {
 
     private static Connection connect(String database) throws SQLException {
         BackingServices backing = SharedBacking.get();
-        Account account = SchemaRole.READ.in(Schema.VOTING, backing.secrets());
+        Account account = SchemaRole.READ.accountIn(Schema.VOTING, backing.secrets());
         Properties properties = new Properties();
         properties.setProperty("user", account.name());
         properties.setProperty("password", account.password());

@@ -52,14 +52,14 @@ class AnnouncementLeaseTest {
 
     @Test
     void aSilentInstanceOfTheServiceCountsUntilItIsReplaced() {
-        lease.heard("crashed", "voting");
-        lease.heard("stranger", "media");
+        lease.recordHeartbeat("crashed", "voting");
+        lease.recordHeartbeat("stranger", "media");
         beatAt(0);
 
         beatAt(30);
         assertThat(lease.completeSince()).isEqualTo(INCOMPLETE);
 
-        lease.heard("its successor", "voting");
+        lease.recordHeartbeat("its successor", "voting");
         beatAt(31);
         beatAt(32);
         assertThat(lease.completeSince()).isEqualTo(32_000_000);
@@ -67,7 +67,7 @@ class AnnouncementLeaseTest {
 
     @Test
     void anInstanceThatSaysGoodbyeLeavesNoGap() {
-        lease.heard("other", "voting");
+        lease.recordHeartbeat("other", "voting");
         beatAt(0);
 
         lease.left("other");
@@ -81,7 +81,7 @@ class AnnouncementLeaseTest {
     void besideAnOlderReleaseNothingIsComplete() {
         beatAt(0);
 
-        lease.heardOlderVersion();
+        lease.recordOlderVersion();
         beatAt(1);
         assertThat(lease.completeSince()).isEqualTo(INCOMPLETE);
 
@@ -91,11 +91,11 @@ class AnnouncementLeaseTest {
 
     @Test
     void anAnnouncementWaitsForThoseOfItsAudienceThatMayHaveALease() {
-        lease.heard("stopped", "voting");
+        lease.recordHeartbeat("stopped", "voting");
         beatAt(0);
         beatAt(3);
-        lease.heard("running", "voting");
-        lease.heard("stranger", "media");
+        lease.recordHeartbeat("running", "voting");
+        lease.recordHeartbeat("stranger", "media");
         Receipts receipts = new Receipts(lease);
         Receipts.Awaited inService = receipts.expect(Audience.SERVICE);
         Receipts.Awaited everywhere = receipts.expect(Audience.PLATFORM);

@@ -115,13 +115,13 @@ public class ActionRepository {
     }
 
     /** Marks an action as done. The admin and the note are null unless it is manual. */
-    public void done(
+    public void markDone(
             UUID proposalId, int position, @Nullable UUID by, @Nullable String note, Instant now) {
         update(DONE, now, by, note, proposalId, position);
     }
 
     /** Marks an action as failed, so that it waits until an admin retries it. */
-    public void fail(UUID proposalId, int position) {
+    public void markFailed(UUID proposalId, int position) {
         update(FAIL, proposalId, position);
     }
 

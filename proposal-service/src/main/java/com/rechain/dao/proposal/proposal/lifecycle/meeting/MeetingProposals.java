@@ -70,9 +70,9 @@ public class MeetingProposals implements MeetingVotes {
         vote.publish(rules, null, Objects.requireNonNull(wording.startsAt()), now);
         part.withdrawn().forEach(choice -> vote.withdraw(choice, now));
         proposals.persistAndFlush(vote);
-        versions.keep(vote, vote.authorId(), now);
+        versions.save(vote, vote.authorId(), now);
         events.published(vote);
-        transitions.done(vote, Transition.PUBLISHED, now);
+        transitions.saveAndAnnounce(vote, Transition.PUBLISHED, now);
     }
 
     /**

@@ -36,7 +36,7 @@ public class PublishChecks {
      * The reason why {@code draft} may not be published, if any. The current transaction must hold
      * its lock.
      */
-    Optional<Problem> refuse(Proposal draft, Granted permission, Instant now) {
+    Optional<Problem> refusal(Proposal draft, Granted permission, Instant now) {
         SpaceSettings settings = permission.space().settings();
         return checkRole(draft, permission.role(), settings)
                 .or(() -> checkTexts(draft))
@@ -46,20 +46,20 @@ public class PublishChecks {
     }
 
     /** Checks that {@code more} further undecided proposals fit the limit that operators set. */
-    public Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer most, int more) {
-        if (most == null || proposals.countUndecided(spaceId) < most - LOCK_MARGIN) {
+    public Optional<Problem> checkSpace(UUID spaceId, @Nullable Integer max, int more) {
+        if (max == null || proposals.countUndecided(spaceId) < max - LOCK_MARGIN) {
             return Optional.empty();
         }
         proposals.lockSpace(spaceId);
-        return proposals.countUndecided(spaceId) + more <= most
+        return proposals.countUndecided(spaceId) + more <= max
                 ? Optional.empty()
                 : Optional.of(
                         ProposalProblem.SPACE_LIMIT_REACHED
                                 .with(
                                         "This space can have at most %d undecided proposals. Wait until a vote has ended, or ask the operators of the platform for more."
-                                                .formatted(most))
+                                                .formatted(max))
                                 .and("limit", "openProposals")
-                                .and("most", most));
+                                .and("most", max));
     }
 
     /** Checks the locked draft, so that no action can be added after the check. */
@@ -112,16 +112,16 @@ public class PublishChecks {
     }
 
     private static Optional<Problem> checkLimit(
-            String name, String counted, @Nullable Integer most, IntSupplier count) {
-        return most == null || count.getAsInt() < most
+            String name, String counted, @Nullable Integer max, IntSupplier count) {
+        return max == null || count.getAsInt() < max
                 ? Optional.empty()
                 : Optional.of(
                         ProposalProblem.TOO_MANY_PROPOSALS
                                 .with(
                                         "This space limits each author's %s to %d (proposing.%s)."
-                                                .formatted(counted, most, name))
+                                                .formatted(counted, max, name))
                                 .and("cap", name)
-                                .and("most", most));
+                                .and("most", max));
     }
 
     /**

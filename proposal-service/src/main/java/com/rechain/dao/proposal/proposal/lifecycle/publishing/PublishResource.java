@@ -92,7 +92,7 @@ public class PublishResource {
                 access.onPrimary(id, userId),
                 id,
                 row ->
-                        switch (permissions.publish(row, userId)) {
+                        switch (permissions.checkPublishing(row, userId)) {
                             case PublishPermission.Refused(Problem problem) ->
                                     ProblemResponses.of(problem);
                             case PublishPermission.Granted granted ->

@@ -72,7 +72,7 @@ public class PublishService {
         if (!errors.isEmpty()) {
             return new LifecycleOutcome.SchedulePassed(errors);
         }
-        Optional<Problem> refusal = checks.refuse(draft, permission, now);
+        Optional<Problem> refusal = checks.refusal(draft, permission, now);
         if (refusal.isPresent()) {
             return new LifecycleOutcome.Refused(refusal.get());
         }
@@ -101,14 +101,14 @@ public class PublishService {
 
     private LifecycleOutcome freeze(
             Proposal draft, Rules rules, FrozenSettings terms, Instant startsAt, Instant now) {
-        FrozenSettings agreed = terms.withDelay(draft.plan().delaySeconds());
-        if (agreed.signOffs() > 0) {
-            draft.askForSignatures(rules, agreed, now);
-            events.signingOpened(draft, agreed, now);
-            return transitions.done(draft, Transition.SIGNING, now);
+        FrozenSettings frozenSettings = terms.withDelay(draft.plan().delaySeconds());
+        if (frozenSettings.signOffs() > 0) {
+            draft.askForSignatures(rules, frozenSettings, now);
+            events.signingOpened(draft, frozenSettings, now);
+            return transitions.saveAndAnnounce(draft, Transition.SIGNING, now);
         }
-        draft.publish(rules, agreed, startsAt, now);
+        draft.publish(rules, frozenSettings, startsAt, now);
         events.published(draft);
-        return transitions.done(draft, Transition.PUBLISHED, now);
+        return transitions.saveAndAnnounce(draft, Transition.PUBLISHED, now);
     }
 }

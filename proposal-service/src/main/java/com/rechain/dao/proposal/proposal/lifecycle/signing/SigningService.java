@@ -84,20 +84,20 @@ public class SigningService {
             return new LifecycleOutcome.SchedulePassed(errors);
         }
         int signed = proposals.sign(proposal.id(), callerId, now);
-        proposal.countSignatures(signed, now);
+        proposal.updateSignatureCount(signed, now);
         if (signed < terms.signOffs()) {
-            return transitions.done(proposal, Transition.SIGNED, now);
+            return transitions.saveAndAnnounce(proposal, Transition.SIGNED, now);
         }
         proposal.openSigned(window.start(), now);
         events.published(proposal);
-        return transitions.done(proposal, Transition.PUBLISHED, now);
+        return transitions.saveAndAnnounce(proposal, Transition.PUBLISHED, now);
     }
 
     private LifecycleOutcome unsign(Proposal proposal, UUID callerId, Instant now) {
         if (proposal.status() != ProposalStatus.SIGNING) {
             return ProposalTransitions.wrongState(proposal, now);
         }
-        proposal.countSignatures(proposals.unsign(proposal.id(), callerId), now);
-        return transitions.done(proposal, Transition.SIGNED, now);
+        proposal.updateSignatureCount(proposals.unsign(proposal.id(), callerId), now);
+        return transitions.saveAndAnnounce(proposal, Transition.SIGNED, now);
     }
 }

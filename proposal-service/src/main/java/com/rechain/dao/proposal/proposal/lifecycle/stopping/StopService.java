@@ -110,7 +110,7 @@ public class StopService {
     private LifecycleOutcome markCanceled(Proposal proposal, UUID by, String reason, Instant now) {
         proposal.cancel(by, reason, now);
         events.canceled(proposal, by, reason, now);
-        return transitions.done(proposal, Transition.CANCELED, now);
+        return transitions.saveAndAnnounce(proposal, Transition.CANCELED, now);
     }
 
     /** The caller's strongest right to cancel the vote; null if there is none. */
@@ -180,6 +180,6 @@ public class StopService {
         }
         proposal.veto(request.callerId(), request.reason(), now);
         events.vetoed(proposal, request.callerId(), request.reason(), now);
-        return transitions.done(proposal, Transition.VETOED, now);
+        return transitions.saveAndAnnounce(proposal, Transition.VETOED, now);
     }
 }

@@ -75,7 +75,7 @@ class OrdinaryVoteKind implements VoteKind {
             throw new PoisonEventException("its tied options are not options of the proposal");
         }
         Proposal next =
-                first.runoff(Ids.next(), proposals.allocateNumber(first.spaceId()), runoff, now);
+                first.createRunoff(Ids.next(), proposals.allocateNumber(first.spaceId()), runoff, now);
         proposals.persistAndFlush(next);
         next.publish(
                 runoff.rules(),
@@ -83,7 +83,7 @@ class OrdinaryVoteKind implements VoteKind {
                 now,
                 now);
         proposals.index(next);
-        versions.keep(next, next.authorId(), now);
+        versions.save(next, next.authorId(), now);
         events.published(next);
         changes.fire(new ProposalChanged(next.id(), next.spaceId(), Transition.PUBLISHED));
     }

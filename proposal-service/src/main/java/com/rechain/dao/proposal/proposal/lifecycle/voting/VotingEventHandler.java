@@ -103,14 +103,14 @@ public class VotingEventHandler implements EventHandler {
     @Override
     public void handle(Event event) {
         switch (event.type()) {
-            case READY -> becomeReady(payloads.read(event, ElectorateReady.class));
+            case READY -> markElectorateReady(payloads.read(event, ElectorateReady.class));
             case CERTIFIED -> conclude(payloads.read(event, ResultCertified.class));
             case MOVED -> moveEnd(payloads.read(event, WindowMoved.class));
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
         }
     }
 
-    private void becomeReady(ElectorateReady ready) {
+    private void markElectorateReady(ElectorateReady ready) {
         Instant readyAt = required(ready.readyAt(), "readyAt").truncatedTo(ChronoUnit.MICROS);
         Proposal proposal = locked(ready.proposalId());
         if (proposal.status() != ProposalStatus.PUBLISHED
@@ -118,7 +118,7 @@ public class VotingEventHandler implements EventHandler {
             return;
         }
         Instant now = clock.instant();
-        proposal.becomeReady(readyAt, now);
+        proposal.markElectorateReady(readyAt, now);
         proposal.setScale(
                 new WeightScale(
                         Objects.requireNonNullElse(ready.weightDecimals(), 0), ready.weightUnit()));
@@ -175,7 +175,7 @@ public class VotingEventHandler implements EventHandler {
         proposal.moveEnd(endsAt, movedAt, now);
         events.extended(proposal, endsAt, reason.name(), movedAt);
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.EXTENDED));
-        sorting.keep(proposal.id(), keys, proposal.sortKeys(), now);
+        sorting.recordIfChanged(proposal.id(), keys, proposal.sortKeys(), now);
     }
 
     private Proposal locked(@Nullable UUID proposalId) {

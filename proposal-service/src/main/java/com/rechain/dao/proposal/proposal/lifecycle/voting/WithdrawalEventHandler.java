@@ -90,7 +90,7 @@ public class WithdrawalEventHandler implements EventHandler {
         ProposalRow vote = ProposalRow.of(proposal);
         events.append("proposal.candidate-withdrawn.v1", vote, named);
         kinds.of(vote).onCandidateWithdrawn(vote, named.candidate());
-        return transitions.done(proposal, Transition.CANDIDATE_WITHDRAWN, now);
+        return transitions.saveAndAnnounce(proposal, Transition.CANDIDATE_WITHDRAWN, now);
     }
 
     private static NamedWithdrawal named(Proposal proposal, int choice, Instant at) {

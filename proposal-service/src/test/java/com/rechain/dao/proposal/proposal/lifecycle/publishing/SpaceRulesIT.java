@@ -316,7 +316,7 @@ class SpaceRulesIT {
     @Test
     void theSpacesDefaultRulesApplyUnlessTheAuthorSetsOthers() {
         FakeSpace space = users.aSpace();
-        space.settle(
+        space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},%s,\
                 "defaultRules":{"ties":"STATUS_QUO","visibility":"HIDDEN_UNTIL_CLOSE"}}\
@@ -335,7 +335,7 @@ class SpaceRulesIT {
     @Test
     void defaultRulesThatDoNotFitAreNamed() {
         FakeSpace space = users.aSpace();
-        space.settle(
+        space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","threshold":"0"},"signOffs":{"count":0,"role":"MEMBER"},%s,\
                 "defaultRules":{"ties":"COIN"}}\
@@ -365,7 +365,7 @@ class SpaceRulesIT {
     }
 
     private static void settle(FakeSpace space, String proposing, int signOffs) {
-        space.settle(
+        space.changeSettings(
                 "{\"proposing\":%s,\"signOffs\":{\"count\":%d,\"role\":\"MODERATOR\"},%s}"
                         .formatted(proposing, signOffs, NO_WAIT));
     }

@@ -218,7 +218,7 @@ class TokenRulesIT {
     }
 
     private void settle(int signOffs, String defaultRules) {
-        space.settle(
+        space.changeSettings(
                 """
                 {"proposing":{"role":"MEMBER","threshold":"0"},"signOffs":{"count":%d,"role":"MEMBER"},"defaultRules":%s,\
                 "timelock":{"challengeSeconds":0,"minDelaySeconds":0,"graceSeconds":1209600,"vetoRoles":["GUARDIAN"]}}\

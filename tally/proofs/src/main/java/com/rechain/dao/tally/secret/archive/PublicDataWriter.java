@@ -47,9 +47,9 @@ public final class PublicDataWriter {
         event(
                 "Setup",
                 Messages.object()
-                        .put("election", data(election.text()))
-                        .put("trustees", data(trustees))
-                        .put("credentials", data(Messages.texts(credentials).toString()))
+                        .put("election", writeData(election.text()))
+                        .put("trustees", writeData(trustees))
+                        .put("credentials", writeData(Messages.texts(credentials).toString()))
                         .toString());
     }
 
@@ -67,14 +67,14 @@ public final class PublicDataWriter {
                 Messages.object()
                         .put("num_tallied", cast.ballots())
                         .put("total_weight", cast.weight())
-                        .put("encrypted_tally", data(tally))
+                        .put("encrypted_tally", writeData(tally))
                         .toString());
     }
 
     public void decryption(int owner, String text) {
         event(
                 "PartialDecryption",
-                Messages.object().put("owner", owner).put("payload", data(text)).toString());
+                Messages.object().put("owner", owner).put("payload", writeData(text)).toString());
     }
 
     public void result(Election election, List<BigInteger> totals) {
@@ -93,12 +93,12 @@ public final class PublicDataWriter {
                 file(
                         payload == null
                                 ? event.toString()
-                                : event.put("payload", data(payload)).toString(),
+                                : event.put("payload", writeData(payload)).toString(),
                         ".event.json");
         return parent;
     }
 
-    private String data(String text) {
+    private String writeData(String text) {
         return file(text, ".data.json");
     }
 

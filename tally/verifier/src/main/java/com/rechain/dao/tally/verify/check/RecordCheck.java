@@ -51,17 +51,17 @@ public final class RecordCheck {
                 .forEach(records -> records.sort(Comparator.comparingInt(Logged::number)));
         check.revisions.explainLabelled(check::isOpenAt);
         if (check.isLogged()) {
-            check.only(Kind.PUBLISHED).ifPresent(check::publication);
+            check.only(Kind.PUBLISHED).ifPresent(check::checkPublication);
         }
         findings.require(
                 check.isLogged() || !vote.needsLog(),
                 "The archive has no record PUBLISHED, but votes with these rules are always logged.");
         if (check.hasAllBallots()) {
-            check.only(Kind.ELECTORATE).ifPresent(check::electorate);
+            check.only(Kind.ELECTORATE).ifPresent(check::checkElectorate);
         }
         // A vote that ran when the log began has only its later records.
         if (entries.count() > 0 && vote.hasResult()) {
-            check.only(Kind.RESULT).ifPresent(check::result);
+            check.only(Kind.RESULT).ifPresent(check::checkResult);
         }
         WordingCheck.run(vote, check, findings);
         EndCheck.run(vote, check, findings);
@@ -195,7 +195,7 @@ public final class RecordCheck {
         return records.stream().findFirst();
     }
 
-    private void publication(Logged published) {
+    private void checkPublication(Logged published) {
         CertifiedResult frame = vote.frame();
         findings.require(
                 published.number() == 0,
@@ -217,7 +217,7 @@ public final class RecordCheck {
                 "The options, or their order, are not those in the log.");
     }
 
-    private void electorate(Logged frozen) {
+    private void checkElectorate(Logged frozen) {
         compare(
                 frozen,
                 "merkleRoot",
@@ -225,7 +225,7 @@ public final class RecordCheck {
                 "electorate");
     }
 
-    private void result(Logged certified) {
+    private void checkResult(Logged certified) {
         compare(certified, "resultHash", Sha256.hex(vote.document()), "result");
         findings.require(
                 Stream.of(Kind.ELECTORATE, Kind.SECRET_SETUP, Kind.SECRET_TALLY, Kind.END_MOVED)

@@ -149,10 +149,10 @@ public final class SecretCheck {
                 .ifPresent(tally ->
                         records.compare(
                                 tally, "tallyHash", read.tallyHash(), "set of encrypted ballots"));
-        keyHolders(read, archive, records);
+        checkKeyHolders(read, archive, records);
     }
 
-    private void keyHolders(PublicData read, Archive archive, RecordCheck records) {
+    private void checkKeyHolders(PublicData read, Archive archive, RecordCheck records) {
         try {
             group = read.spaceTrustees(() -> archive.open(ArchiveFile.PUBLIC_DATA));
             JsonNode ids = records.field(VoteRecord.Kind.SECRET_SETUP, "trusteeIds");

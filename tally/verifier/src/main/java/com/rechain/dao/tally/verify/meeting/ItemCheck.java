@@ -67,7 +67,7 @@ final class ItemCheck {
         String question =
                 opened.has("baseHash")
                         ? amendment(opened, vote)
-                        : opened.has("secondRoundOf") ? secondRound(opened, vote) : motion(vote);
+                        : opened.has("secondRoundOf") ? checkSecondRound(opened, vote) : checkMotion(vote);
         findings.require(
                 !(opened.has("baseHash") && opened.has("secondRoundOf")),
                 "A vote is both on an amendment and a second round.");
@@ -120,7 +120,7 @@ final class ItemCheck {
         }
     }
 
-    private String motion(ShownVote vote) {
+    private String checkMotion(ShownVote vote) {
         Rules rules = vote.rules();
         requireText(hash(vote, vote.frame().choices()));
         findings.require(
@@ -180,7 +180,7 @@ final class ItemCheck {
         return newHash;
     }
 
-    private String secondRound(JsonNode opened, ShownVote vote) {
+    private String checkSecondRound(JsonNode opened, ShownVote vote) {
         UUID firstId = Fields.id(opened, "secondRoundOf");
         findings.note("This is the second round of %s.", firstId);
         statements.add(vote.id(), Remark.SECOND_ROUND);

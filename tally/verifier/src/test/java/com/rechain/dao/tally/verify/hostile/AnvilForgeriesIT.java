@@ -52,7 +52,7 @@ class AnvilForgeriesIT {
     @AutoClose private static AnvilCommunity community;
 
     @AutoClose private final StandIn platform = new StandIn();
-    @AutoClose private final ProviderProxy node = ProviderProxy.before(community.chain);
+    @AutoClose private final ProviderProxy node = ProviderProxy.inFrontOf(community.chain);
     private final AnvilVote vote = new AnvilVote(community);
     private HostileCase shown;
 

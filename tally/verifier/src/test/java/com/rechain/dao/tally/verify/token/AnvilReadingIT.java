@@ -55,7 +55,7 @@ class AnvilReadingIT {
     private static long deployed;
     private static long minted;
 
-    @AutoClose private final ProviderProxy provider = ProviderProxy.before(chain);
+    @AutoClose private final ProviderProxy provider = ProviderProxy.inFrontOf(chain);
 
     @AutoClose
     private final Nodes nodes = new Nodes(LocalChain.ID, List.of(URI.create(provider.url())));

@@ -6,5 +6,5 @@ import java.util.UUID;
 public interface AccountMergeStep {
 
     /** Moves the data. Runs in the transaction that then closes {@code from}. */
-    void pass(UUID from, UUID to);
+    void transfer(UUID from, UUID to);
 }

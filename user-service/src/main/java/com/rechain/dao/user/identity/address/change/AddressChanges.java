@@ -59,7 +59,7 @@ public class AddressChanges {
     }
 
     private ChangeOutcome request(AccountView account, EmailAddress wanted, Client client) {
-        Optional<Duration> delay = throttle.delay(wanted, client);
+        Optional<Duration> delay = throttle.countMail(wanted, client);
         if (delay.isPresent()) {
             return new TooManyMails(delay.get());
         }

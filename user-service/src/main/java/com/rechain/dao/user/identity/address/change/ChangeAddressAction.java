@@ -79,13 +79,13 @@ public class ChangeAddressAction implements LinkAction {
         // These links were sent to the old address, or would bring it back.
         links.revoke(before.id(), Set.of(LinkKind.CONFIRM_ADDRESS, LinkKind.RESET_PASSWORD));
         links.endAccess(before.id());
-        addresses.give(before.id(), address);
+        addresses.assign(before.id(), address);
         if (!before.email().equals(address.text())) {
-            tellBoth(before, address);
+            notifyBothAddresses(before, address);
         }
     }
 
-    private void tellBoth(AccountView before, EmailAddress address) {
+    private void notifyBothAddresses(AccountView before, EmailAddress address) {
         Map<String, String> about = AccountPlaceholders.of(before);
         mails.request(MailNotice.ADDRESS_CHANGED, address.text(), before.id(), about);
         if (before.emailVerifiedAt() != null) {

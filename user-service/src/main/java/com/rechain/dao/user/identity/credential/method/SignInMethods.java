@@ -23,7 +23,7 @@ public class SignInMethods {
      * @param removed ids of passwords, passkeys or identities
      */
     @Transactional(TxType.MANDATORY)
-    public boolean remainWithout(UUID accountId, Collection<UUID> removed) {
+    public boolean canSignInWithout(UUID accountId, Collection<UUID> removed) {
         return methods.stream()
                 .flatMap(method -> method.usable(accountId).stream())
                 .anyMatch(id -> !removed.contains(id));

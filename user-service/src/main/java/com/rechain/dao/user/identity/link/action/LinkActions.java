@@ -33,7 +33,7 @@ public class LinkActions {
     }
 
     /** Builds the problem that explains why the link with this token cannot be used. */
-    public Problem closed(String token) {
+    public Problem closedProblem(String token) {
         LinkState state = links.state(token).orElse(null);
         LinkKind kind = links.kind(token).orElse(null);
         if (state == null || kind == null) {
@@ -41,12 +41,12 @@ public class LinkActions {
         }
         // An open link can be unusable, for example after its account was closed.
         LinkState shown = state == LinkState.OPEN ? LinkState.REVOKED : state;
-        String next =
+        String advice =
                 state == LinkState.USED
                         ? "It has done what it was for. There is nothing left to do."
                         : "Ask for another mail if you still need the link.";
         return UserProblem.LINK_CLOSED
-                .with(next)
+                .with(advice)
                 .and("state", shown.name())
                 .and("kind", kind.name());
     }

@@ -81,6 +81,6 @@ public class LinkResource {
     }
 
     private Response closed(String token) {
-        return ProblemResponses.of(actions.closed(token));
+        return ProblemResponses.of(actions.closedProblem(token));
     }
 }

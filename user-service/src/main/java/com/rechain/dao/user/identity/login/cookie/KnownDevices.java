@@ -38,7 +38,7 @@ public class KnownDevices {
     // Above this many accounts on a device, the least recently used mark is dropped.
     private static final int MAX_MARKS = 8;
     // Browsers keep no cookie for longer than 400 days.
-    private static final Duration KEPT = Duration.ofDays(400);
+    private static final Duration COOKIE_MAX_AGE = Duration.ofDays(400);
     // Accounts younger than this get no new-device mail.
     private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
 
@@ -58,15 +58,15 @@ public class KnownDevices {
      * Returns the cookie that marks the device as known. If the device was unknown, also mails the
      * user, provided that their email address is confirmed.
      */
-    NewCookie signedIn(AccountView account, Client client, HttpHeaders headers) {
-        return signedIn(account, client, headers, PATH);
+    NewCookie recordSignIn(AccountView account, Client client, HttpHeaders headers) {
+        return recordSignIn(account, client, headers, PATH);
     }
 
     /**
      * The same for a sign-in method with its own cookie path, and so its own marks.
      * @param path the path of the sign-in, to which the browser sends the cookie
      */
-    public NewCookie signedIn(
+    public NewCookie recordSignIn(
             AccountView account, Client client, HttpHeaders headers, String path) {
         StrictCookie cookie = new StrictCookie(COOKIE, path, secure);
         List<String> known = parse(cookie.read(headers));
@@ -80,7 +80,7 @@ public class KnownDevices {
                 Stream.concat(Stream.of(mark), known.stream().filter(other -> !other.equals(mark)))
                         .limit(MAX_MARKS)
                         .collect(Collectors.joining(".")),
-                KEPT);
+                COOKIE_MAX_AGE);
     }
 
     private void sendNotice(AccountView account, Client client, Instant now) {

@@ -76,7 +76,7 @@ public class SessionTokenResource {
     @Problems("invalid-refresh-token")
     @Problems("forbidden: the request comes from another site")
     public Response refresh(@Context HttpHeaders headers, @Context HttpServerRequest http) {
-        if (!SameOrigin.holds(http)) {
+        if (!SameOrigin.isSatisfiedBy(http)) {
             return fromAnotherSite();
         }
         RefreshOutcome outcome =
@@ -108,7 +108,7 @@ public class SessionTokenResource {
     @Problems("forbidden: the request comes from another site")
     public Response logout(@Context HttpHeaders headers, @Context HttpServerRequest http) {
         Optional<Caller> me = caller.find();
-        if (me.isEmpty() && !SameOrigin.holds(http)) {
+        if (me.isEmpty() && !SameOrigin.isSatisfiedBy(http)) {
             return fromAnotherSite();
         }
         me.ifPresent(c -> sessions.end(c.userId(), c.sessionId(), EndReason.SIGNED_OUT));

@@ -32,12 +32,12 @@ public class SignedInResponses {
      */
     public Response afterSignIn(
             OpenedSession session, AccountView account, Client client, HttpHeaders headers) {
-        return of(session, account, devices.signedIn(account, client, headers));
+        return of(session, account, devices.recordSignIn(account, client, headers));
     }
 
     public Response of(OpenedSession session, AccountView account, NewCookie... others) {
         // The replica may not have a new account yet, so route its reads to the primary for now.
-        writes.note(account.id());
+        writes.recordWrite(account.id());
         return withTokens(session, account, others);
     }
 

@@ -87,7 +87,7 @@ public class MailSignInResource {
             return switchedOff();
         }
         EmailAddress who = EmailAddress.parse(request.email()).orElseThrow();
-        Optional<Duration> delay = throttle.delay(who, Client.of(http));
+        Optional<Duration> delay = throttle.countMail(who, Client.of(http));
         if (delay.isPresent()) {
             return MailThrottle.refused(delay.get());
         }

@@ -67,7 +67,7 @@ class MailSignIns {
     MailSignInOutcome byLink(String token, LinkAnswers answers, Client client) {
         OpenLink open = actions.open(token).orElse(null);
         if (open == null) {
-            return new Refused(actions.closed(token));
+            return new Refused(actions.closedProblem(token));
         }
         if (!(open.action() instanceof SignInAction action)
                 || action.signInFields(open.link()).isEmpty()) {
@@ -77,17 +77,17 @@ class MailSignIns {
         }
         return switch (action.prove(open.link(), answers, id -> complete(id, client))) {
             case Proof.Used(var outcome) ->
-                    outcome.orElseGet(() -> new Refused(actions.closed(token)));
+                    outcome.orElseGet(() -> new Refused(actions.closedProblem(token)));
             case Proof.Refused(Problem problem) -> new Refused(problem);
-            case Proof.Spent() -> new Refused(actions.closed(token));
+            case Proof.Spent() -> new Refused(actions.closedProblem(token));
         };
     }
 
-    MailSignInOutcome byCode(EmailAddress who, String code, Client client) {
-        Attempt attempt = throttle.attemptCode(who, client);
+    MailSignInOutcome byCode(EmailAddress email, String code, Client client) {
+        Attempt attempt = throttle.attemptCode(email, client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
-            log.signInThrottled(who, client.address());
+            log.signInThrottled(email, client.address());
             count("throttled");
             return new Refused(
                     PlatformProblem.TOO_MANY_REQUESTS
@@ -95,17 +95,17 @@ class MailSignIns {
                                     "There were too many wrong codes or passwords. Wait, or open the link in the mail.")
                             .retryAfter(delay.get()));
         }
-        UUID id = signInLinks.holder(who).map(AccountView::id).orElse(NO_ACCOUNT);
+        UUID id = signInLinks.findOwner(email).map(AccountView::id).orElse(NO_ACCOUNT);
         Proof<Optional<MailSignInOutcome>> proof =
                 links.openByCode(id, code)
                         .map(link -> signInLinks.prove(link, NO_ANSWERS, _ -> complete(id, client)))
                         .orElseGet(Proof.Spent::new);
         if (!(proof instanceof Proof.Used(var outcome))) {
-            log.signInFailed(who, "wrong-code", client.address());
+            log.signInFailed(email, "wrong-code", client.address());
             count("wrong-credentials");
             return wrongCode();
         }
-        throttle.succeeded(attempt);
+        throttle.recordSuccess(attempt);
         return outcome.orElseGet(MailSignIns::wrongCode);
     }
 
@@ -113,11 +113,11 @@ class MailSignIns {
     private Optional<MailSignInOutcome> complete(UUID accountId, Client client) {
         return accounts.findActive(accountId)
                 .flatMap(account -> {
-                    Optional<Problem> next = secondStep.after(account);
-                    if (next.isPresent()) {
+                    Optional<Problem> challenge = secondStep.challengeFor(account);
+                    if (challenge.isPresent()) {
                         log.secondFactorAsked(accountId, client.address());
                         count("second-factor");
-                        return next.map(Refused::new);
+                        return challenge.map(Refused::new);
                     }
                     return signIns.complete(accountId, client, () -> true)
                             .map(session -> new SignedIn(session, account));

@@ -57,11 +57,11 @@ class SignInLinkAction implements SignInAction {
      * that the response time does not reveal whether the account exists.
      */
     @Transactional
-    void send(EmailAddress who) {
-        invitations.resendTo(who);
-        AccountView account = holder(who).orElse(null);
+    void send(EmailAddress email) {
+        invitations.resendTo(email);
+        AccountView account = findOwner(email).orElse(null);
         if (account == null) {
-            links.createRevoked(LinkKind.SIGN_IN, who.text(), VALID_FOR, NO_NAMES);
+            links.createRevoked(LinkKind.SIGN_IN, email.text(), VALID_FOR, NO_NAMES);
         } else {
             links.create(
                     LinkKind.SIGN_IN,
@@ -74,8 +74,8 @@ class SignInLinkAction implements SignInAction {
     }
 
     /** The active account that has confirmed the address. */
-    Optional<AccountView> holder(EmailAddress who) {
-        return accounts.findByEmail(who)
+    Optional<AccountView> findOwner(EmailAddress email) {
+        return accounts.findByEmail(email)
                 .filter(found -> found.status() == AccountStatus.ACTIVE)
                 .filter(found -> found.emailVerifiedAt() != null);
     }
@@ -107,7 +107,7 @@ class SignInLinkAction implements SignInAction {
     public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
         UUID id = Objects.requireNonNull(link.accountId());
         boolean isOwn =
-                accounts.lockAloneIfActive(id)
+                accounts.lockExclusivelyIfActive(id)
                         && accounts.find(id)
                                 .filter(account -> account.email().equals(link.address()))
                                 .isPresent();

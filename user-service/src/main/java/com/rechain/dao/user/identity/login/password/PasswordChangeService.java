@@ -107,7 +107,7 @@ public class PasswordChangeService {
             sessions.endAll(caller.userId(), caller.sessionId(), EndReason.PASSWORD_CHANGED);
             // Revoke these links: an attacker with the old password may have requested them.
             links.revoke(caller.userId(), Set.of(LinkKind.CHANGE_ADDRESS, LinkKind.RESET_PASSWORD));
-            notices.tell(caller.userId(), MailNotice.PASSWORD_CHANGED, Map.of());
+            notices.send(caller.userId(), MailNotice.PASSWORD_CHANGED, Map.of());
         }
         return replaced;
     }

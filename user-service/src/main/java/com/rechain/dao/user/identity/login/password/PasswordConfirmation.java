@@ -60,14 +60,14 @@ public class PasswordConfirmation {
 
     /**
      * Checks {@code password} against that of the caller's {@code account}. Wallets are {@linkplain
-     * WalletAccounts#refuse refused}.
+     * WalletAccounts#refuseWalletCaller refused}.
      *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
      *     does not count
      */
     public PasswordVerdict check(
             Caller caller, AccountView account, String password, Client client) {
-        WalletAccounts.refuse(caller);
+        WalletAccounts.refuseWalletCaller(caller);
         Optional<EmailAddress> who = EmailAddress.parse(account.email());
         if (who.isEmpty()) {
             return new Wrong();
@@ -82,7 +82,7 @@ public class PasswordConfirmation {
             if (!hasher.matches(password, stored) || stored == null) {
                 return new Wrong();
             }
-            throttle.succeeded(attempt);
+            throttle.recordSuccess(attempt);
             return new Right(stored);
         } catch (HashPoolFullException e) {
             throttle.takeBack(attempt);

@@ -28,20 +28,20 @@ public class CostlyRequestThrottle {
     }
 
     /** Counts a download of all of a person's data. */
-    public Optional<Duration> download(UUID accountId) {
-        return delay(new AttemptLimit("download:" + accountId, config.downloadsPerAccount()));
+    public Optional<Duration> countDownload(UUID accountId) {
+        return countRequest(new AttemptLimit("download:" + accountId, config.downloadsPerAccount()));
     }
 
     /**
      * Counts a sign-in whose signature check calls a blockchain node. It is counted per client, not
      * per wallet, so an attacker cannot lock a wallet out.
      */
-    public Optional<Duration> contractSignIn(Client client) {
+    public Optional<Duration> countContractSignIn(Client client) {
         String from = Sha256.hex(Networks.of(client.address()));
-        return delay(new AttemptLimit("contract-client:" + from, config.perClient()));
+        return countRequest(new AttemptLimit("contract-client:" + from, config.perClient()));
     }
 
-    private Optional<Duration> delay(AttemptLimit limit) {
+    private Optional<Duration> countRequest(AttemptLimit limit) {
         AttemptCount count =
                 shared.add(ThreadLocalRandom.current().nextLong(), List.of(limit), config.window())
                         .map(List::getFirst)

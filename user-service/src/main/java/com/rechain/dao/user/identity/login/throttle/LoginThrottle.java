@@ -94,8 +94,8 @@ public class LoginThrottle {
      * single client could use up what all clients together may try on an account, and lock its
      * owner out.
      */
-    public Attempt attempt(EmailAddress who, Client client) {
-        return attempt(limits(who, client));
+    public Attempt attempt(EmailAddress email, Client client) {
+        return attempt(limits(email, client));
     }
 
     /**
@@ -103,8 +103,8 @@ public class LoginThrottle {
      * client has a separate, higher limit: many people on one network may mistype codes, and there
      * are no leaked codes to try.
      */
-    public Attempt attemptCode(EmailAddress who, Client client) {
-        Limits passwords = limits(who, client);
+    public Attempt attemptCode(EmailAddress email, Client client) {
+        Limits passwords = limits(email, client);
         AttemptLimit codes =
                 new AttemptLimit(
                         "code-" + passwords.client().key(),
@@ -122,13 +122,13 @@ public class LoginThrottle {
 
     private Attempt count(Limits limits, Duration window) {
         long number = ThreadLocalRandom.current().nextLong();
-        CountedIn otherwise =
+        CountedIn fallback =
                 shared.isPaused() ? CountedIn.PROCESS : CountedIn.PROCESS_AND_MAYBE_REDIS;
         return shared.add(number, limits.all(), window)
                 .map(counts -> new Attempt(number, limits, CountedIn.REDIS, counts))
                 .orElseGet(() ->
                         new Attempt(
-                                number, limits, otherwise, countInProcess(limits.keys(), window)));
+                                number, limits, fallback, countInProcess(limits.keys(), window)));
     }
 
     private List<AttemptCount> countInProcess(List<String> keys, Duration window) {
@@ -140,7 +140,7 @@ public class LoginThrottle {
      * only drops by this attempt: otherwise an attacker could reset it by signing in to their own
      * account.
      */
-    public void succeeded(Attempt attempt) {
+    public void recordSuccess(Attempt attempt) {
         String pair = attempt.limits.pair().key();
         String account = attempt.limits.account().key();
         String client = attempt.limits.client().key();
@@ -155,7 +155,7 @@ public class LoginThrottle {
     }
 
     /** Clears an account's failures after a password reset. The client's own count is kept. */
-    public void forget(EmailAddress who, Client client) {
+    public void clearFailures(EmailAddress who, Client client) {
         Limits limits = limits(who, client);
         List<String> keys = List.of(limits.pair().key(), limits.account().key());
         shared.delete(keys.stream().map(AttemptDelete::all).toList());
@@ -178,8 +178,8 @@ public class LoginThrottle {
                         .retryAfter(delay));
     }
 
-    private Limits limits(EmailAddress who, Client client) {
-        String account = hash(who.mailbox());
+    private Limits limits(EmailAddress email, Client client) {
+        String account = hash(email.mailbox());
         String from = hash(Networks.of(client.address()));
         return new Limits(
                 new AttemptLimit("pair:" + account + ":" + from, config.perAccountAndClient()),

@@ -36,7 +36,7 @@ public class MailThrottle {
      * Counts a mail that {@code client} asks for. Returns how long the client has to wait; empty if
      * the mail is within all limits. A mail beyond one limit counts towards none.
      */
-    public Optional<Duration> delay(EmailAddress to, Client client) {
+    public Optional<Duration> countMail(EmailAddress to, Client client) {
         String address = hash(to.mailbox());
         String from = hash(Networks.of(client.address()));
         return count(
@@ -51,7 +51,7 @@ public class MailThrottle {
     }
 
     /** Counts a mail to {@code to}, from any client. */
-    public Optional<Duration> delay(EmailAddress to) {
+    public Optional<Duration> countMail(EmailAddress to) {
         return count(List.of(mailsTo(hash(to.mailbox()))));
     }
 

@@ -83,15 +83,15 @@ class SharedAttempts {
         if (unconfirmed.isEmpty() || isPaused()) {
             return;
         }
-        Map<AttemptDelete, Long> open = unconfirmed.takeAll();
-        List<AttemptDelete> sent = List.copyOf(open.keySet());
+        Map<AttemptDelete, Long> pending = unconfirmed.takeAll();
+        List<AttemptDelete> sent = List.copyOf(pending.keySet());
         List<Optional<Response>> responses = sendDeletes(sent);
         for (int i = 0; i < sent.size(); i++) {
             if (responses.get(i).isPresent()) {
-                open.remove(sent.get(i));
+                pending.remove(sent.get(i));
             }
         }
-        open.forEach(unconfirmed::putBack);
+        pending.forEach(unconfirmed::putBack);
     }
 
     private List<Optional<Response>> sendDeletes(List<AttemptDelete> deletes) {

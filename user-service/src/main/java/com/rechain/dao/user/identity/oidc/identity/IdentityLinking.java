@@ -35,7 +35,7 @@ import java.util.UUID;
 /** Links OpenID Connect identities to a user's account, and unlinks them. */
 @ApplicationScoped
 public class IdentityLinking {
-    private static final int MOST = 10;
+    private static final int MAX_IDENTITIES = 10;
 
     private final LinkedIdentities identities;
     private final IdentityProofs proofs;
@@ -92,19 +92,19 @@ public class IdentityLinking {
 
     private LinkOutcome add(UUID accountId, ProviderClaims claims) {
         // An account that is being closed must not get an identity.
-        if (!accounts.lockAloneIfActive(accountId)) {
+        if (!accounts.lockExclusivelyIfActive(accountId)) {
             return new WrongPassword();
         }
         List<IdentityView> before = identities.list(accountId);
-        if (before.size() >= MOST) {
-            return new TooMany(MOST);
+        if (before.size() >= MAX_IDENTITIES) {
+            return new TooMany(MAX_IDENTITIES);
         }
         Owned owned = identities.add(accountId, claims);
         if (!owned.accountId().equals(accountId)) {
             return new BelongsToAnother();
         }
         if (before.stream().noneMatch(known -> known.id().equals(owned.identity().id()))) {
-            notices.tell(accountId, MailNotice.IDENTITY_ADDED, Map.of());
+            notices.send(accountId, MailNotice.IDENTITY_ADDED, Map.of());
         }
         log.identityAdded(accountId, owned.identity().id());
         return new Linked(owned.identity());
@@ -117,17 +117,17 @@ public class IdentityLinking {
 
     private RemovalOutcome remove(UUID accountId, UUID id) {
         // Lock the account: two concurrent removals could otherwise leave no sign-in method.
-        boolean active = accounts.lockAloneIfActive(accountId);
+        boolean active = accounts.lockExclusivelyIfActive(accountId);
         Optional<IdentityView> identity =
                 identities.list(accountId).stream().filter(one -> one.id().equals(id)).findFirst();
         if (!active || identity.isEmpty()) {
             return new Unknown();
         }
-        if (!methods.remainWithout(accountId, List.of(id))) {
+        if (!methods.canSignInWithout(accountId, List.of(id))) {
             return new LastMethod();
         }
         identities.remove(identity.get());
-        notices.tell(accountId, MailNotice.IDENTITY_REMOVED, Map.of());
+        notices.send(accountId, MailNotice.IDENTITY_REMOVED, Map.of());
         log.identityRemoved(accountId, id);
         return new Removed();
     }

@@ -58,7 +58,7 @@ class IdentityRows {
                         .list(c, IdentityRows::view));
     }
 
-    void use(UUID id, Instant now) {
+    void markUsed(UUID id, Instant now) {
         primary.call(c ->
                 Sql.of("UPDATE linked_identity SET last_used_at = ? WHERE id = ?")
                         .with(now, id)
@@ -69,7 +69,7 @@ class IdentityRows {
         primary.call(c -> Sql.of("DELETE FROM linked_identity WHERE id = ?").with(id).update(c));
     }
 
-    void pass(UUID from, UUID to) {
+    void transfer(UUID from, UUID to) {
         primary.call(
                 Sql.of("UPDATE linked_identity SET account_id = ? WHERE account_id = ?")
                                 .with(to, from)

@@ -34,7 +34,7 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
     @Transactional(TxType.MANDATORY)
     public Optional<UUID> signIn(ProviderClaims claims) {
         Optional<Owned> known = rows.find(claims);
-        known.ifPresent(owned -> rows.use(owned.identity().id(), clock.instant()));
+        known.ifPresent(owned -> rows.markUsed(owned.identity().id(), clock.instant()));
         return known.map(Owned::accountId);
     }
 
@@ -101,7 +101,7 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
     }
 
     @Override
-    public void pass(UUID from, UUID to) {
-        rows.pass(from, to);
+    public void transfer(UUID from, UUID to) {
+        rows.transfer(from, to);
     }
 }

@@ -42,7 +42,7 @@ public class IdentityProofs {
         }
         SignInAttempt attempt = attempts.begin();
         try {
-            String address = provider.signInAddress(attempt);
+            String address = provider.signInUrl(attempt);
             failing = false;
             return new BeginOutcome.Begun(attempt, address);
         } catch (IOException e) {

@@ -30,12 +30,12 @@ class SignInAttempts {
     private static final int TICKET_LENGTH = RANDOM_LENGTH + Long.BYTES;
     private static final Pattern TICKET = Pattern.compile("[A-Za-z0-9_-]{54}");
 
-    private final HmacSha256 values;
+    private final HmacSha256 hmac;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
     SignInAttempts(TokenConfig tokens, Clock clock) {
-        values = HmacSha256.withKey(PURPOSE + tokens.keyEncryptionKey());
+        hmac = HmacSha256.withKey(PURPOSE + tokens.keyEncryptionKey());
         this.clock = clock;
     }
 
@@ -73,7 +73,7 @@ class SignInAttempts {
     private String value(String name, byte[] ticket) {
         byte[] purpose = name.getBytes(StandardCharsets.US_ASCII);
         return text(
-                values.of(
+                hmac.of(
                         ByteBuffer.allocate(ticket.length + purpose.length)
                                 .put(ticket)
                                 .put(purpose)

@@ -58,7 +58,7 @@ record IdTokenCheck(ProviderSettings settings, List<JsonWebKey> keys, String non
         JwksVerificationKeyResolver resolver = new JwksVerificationKeyResolver(keys);
         // For providers with several keys and no key id in the token.
         resolver.setDisambiguateWithVerifySignature(true);
-        Validator attempt = this::flaw;
+        Validator attemptValidator = this::flaw;
         return new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(ALGORITHMS)
                 .setVerificationKeyResolver(resolver)
@@ -69,7 +69,7 @@ record IdTokenCheck(ProviderSettings settings, List<JsonWebKey> keys, String non
                 .setRequireSubject()
                 .setAllowedClockSkewInSeconds(Math.toIntExact(LEEWAY.toSeconds()))
                 .setEvaluationTime(NumericDate.fromMilliseconds(now.toEpochMilli()))
-                .registerValidator(attempt)
+                .registerValidator(attemptValidator)
                 .build()
                 .processToClaims(idToken);
     }

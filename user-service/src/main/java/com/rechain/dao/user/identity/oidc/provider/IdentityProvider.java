@@ -38,7 +38,7 @@ public class IdentityProvider {
     public static final int MAX_CODE_LENGTH = 16_384;
 
     /** The total timeout for all requests of one call. The gateway's timeout is ten seconds. */
-    private static final Duration LIMIT = Duration.ofSeconds(8);
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -46,7 +46,7 @@ public class IdentityProvider {
     private final ProviderDirectory directory;
     private final TokenEndpoint tokenEndpoint;
     private final ProviderHttp http;
-    private final String returnAddress;
+    private final String redirectUri;
     private final Clock clock;
 
     IdentityProvider(
@@ -60,7 +60,7 @@ public class IdentityProvider {
         this.directory = directory;
         this.tokenEndpoint = tokenEndpoint;
         this.http = http;
-        returnAddress = publicUrl.replaceAll("/+$", "") + RETURN_PATH;
+        redirectUri = publicUrl.replaceAll("/+$", "") + RETURN_PATH;
         this.clock = clock;
     }
 
@@ -73,13 +73,13 @@ public class IdentityProvider {
      * Builds the provider's sign-in URL for this attempt.
      * @throws IOException if the provider is unreachable or its response is invalid
      */
-    public String signInAddress(SignInAttempt attempt) throws IOException {
+    public String signInUrl(SignInAttempt attempt) throws IOException {
         ProviderSettings provider = settings.orElseThrow();
-        URI page = directory.metadata(provider.issuer(), TimeBudget.of(LIMIT)).authorization();
+        URI page = directory.metadata(provider.issuer(), TimeBudget.of(TIMEOUT)).authorization();
         Map<String, String> parameters = new LinkedHashMap<>();
         parameters.put("response_type", "code");
         parameters.put("client_id", provider.clientId());
-        parameters.put("redirect_uri", returnAddress);
+        parameters.put("redirect_uri", redirectUri);
         parameters.put("scope", "openid profile email");
         parameters.put("state", attempt.state());
         parameters.put("nonce", attempt.nonce());
@@ -94,15 +94,15 @@ public class IdentityProvider {
      */
     public ProviderAnswer exchange(String code, SignInAttempt attempt) throws IOException {
         ProviderSettings provider = settings.orElseThrow();
-        TimeBudget budget = TimeBudget.of(LIMIT);
+        TimeBudget budget = TimeBudget.of(TIMEOUT);
         ProviderMetadata metadata = directory.metadata(provider.issuer(), budget);
         Optional<JsonNode> tokens =
-                tokenEndpoint.tokens(provider, metadata, returnAddress, code, attempt, budget);
+                tokenEndpoint.requestTokens(provider, metadata, redirectUri, code, attempt, budget);
         if (tokens.isEmpty()) {
             return new Refused("the provider does not accept the code");
         }
         try {
-            JwtClaims claims = verified(provider, tokens.get(), attempt, budget);
+            JwtClaims claims = verifyIdToken(provider, tokens.get(), attempt, budget);
             Map<String, Object> all = userInfo(metadata, tokens.get(), claims, budget);
             all.putAll(claims.getClaimsMap());
             return new Proved(ProviderClaims.of(provider.issuer(), claims.getSubject(), all));
@@ -113,7 +113,7 @@ public class IdentityProvider {
         }
     }
 
-    private JwtClaims verified(
+    private JwtClaims verifyIdToken(
             ProviderSettings provider, JsonNode tokens, SignInAttempt attempt, TimeBudget budget)
             throws IOException, JoseException, InvalidJwtException {
         String idToken = tokens.path("id_token").asText();

@@ -19,18 +19,18 @@ import java.util.concurrent.Semaphore;
  */
 @ApplicationScoped
 class ProviderHttp {
-    private static final int MAX_AT_ONCE = 16;
+    private static final int MAX_CONCURRENT = 16;
     private static final long MAX_BYTES = 256 * 1024;
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final Semaphore places = new Semaphore(MAX_AT_ONCE);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
     // Never follows redirects, which could leak the client secret.
     private final HttpClient http =
             HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .followRedirects(HttpClient.Redirect.NEVER)
-                    .connectTimeout(CONNECT_LIMIT)
+                    .connectTimeout(CONNECT_TIMEOUT)
                     .build();
 
     /** A response of the provider. */
@@ -70,13 +70,13 @@ class ProviderHttp {
      *     for the provider
      */
     Reply send(HttpRequest.Builder request, TimeBudget budget) throws IOException {
-        if (!places.tryAcquire()) {
-            throw new IOException(MAX_AT_ONCE + " requests are waiting for it already");
+        if (!permits.tryAcquire()) {
+            throw new IOException(MAX_CONCURRENT + " requests are waiting for it already");
         }
         try {
             return exchange(request.header("Accept", "application/json"), budget.left());
         } finally {
-            places.release();
+            permits.release();
         }
     }
 

@@ -30,7 +30,7 @@ class TokenEndpoint {
      * @param returnAddress the redirect URI of the authorization request
      * @throws IOException if the provider does not answer, or does not know this platform
      */
-    Optional<JsonNode> tokens(
+    Optional<JsonNode> requestTokens(
             ProviderSettings provider,
             ProviderMetadata metadata,
             String returnAddress,

@@ -65,12 +65,12 @@ class ProviderAccounts {
      * @throws ConcurrentSignUpException if another request was faster
      */
     @Transactional(TxType.MANDATORY)
-    AccountView of(ProviderClaims claims) {
+    AccountView findOrCreate(ProviderClaims claims) {
         Optional<UUID> known = identities.signIn(claims);
         AccountView account =
                 known.isPresent() ? accounts.find(known.get()).orElseThrow() : create(claims);
         return claims.provedAddress()
-                .filter(proved -> isWanting(account, proved))
+                .filter(proved -> canConfirm(account, proved))
                 .map(proved -> confirm(account, proved))
                 .orElse(account);
     }
@@ -107,7 +107,7 @@ class ProviderAccounts {
     }
 
     /** Whether the account is active and unconfirmed, and has this email address or none. */
-    private static boolean isWanting(AccountView account, EmailAddress proved) {
+    private static boolean canConfirm(AccountView account, EmailAddress proved) {
         boolean same =
                 EmailAddress.parse(account.email())
                         .filter(own -> own.mailbox().equals(proved.mailbox()))
@@ -121,7 +121,7 @@ class ProviderAccounts {
         if (addresses.isTaken(account.id(), proved)) {
             return account;
         }
-        addresses.give(account.id(), proved);
+        addresses.assign(account.id(), proved);
         // The new account's confirmation link is no longer needed.
         links.revoke(account.id(), Set.of(LinkKind.CONFIRM_ADDRESS));
         log.addressConfirmed(account.id());

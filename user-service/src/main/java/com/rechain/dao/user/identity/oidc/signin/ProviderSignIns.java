@@ -75,10 +75,10 @@ public class ProviderSignIns {
             try {
                 UUID known =
                         QuarkusTransaction.requiringNew()
-                                .call(() -> providerAccounts.of(claims))
+                                .call(() -> providerAccounts.findOrCreate(claims))
                                 .id();
                 UUID accountId = proved.takeOverMemberships(known);
-                return QuarkusTransaction.requiringNew().call(() -> open(accountId, client));
+                return QuarkusTransaction.requiringNew().call(() -> startSession(accountId, client));
             } catch (AddressTakenException _) {
                 return new Refused(addressTaken());
             } catch (ConcurrentSignUpException _) {
@@ -88,7 +88,7 @@ public class ProviderSignIns {
         return new Refused(PlatformProblem.UNAVAILABLE.with("Begin again in a moment."));
     }
 
-    private ProviderSignInOutcome open(UUID accountId, Client client) {
+    private ProviderSignInOutcome startSession(UUID accountId, Client client) {
         return accounts.lockIfActive(accountId)
                 ? new SignedIn(
                         sessions.start(accountId, client), accounts.find(accountId).orElseThrow())

@@ -69,7 +69,7 @@ class PasskeySignInService {
     private boolean use(byte[] challenge, VerifiedPasskey passkey) {
         boolean used = challenges.use(challenge) && passkeys.use(passkey);
         if (used) {
-            apps.forgetFailures(passkey.accountId());
+            apps.resetFailures(passkey.accountId());
         }
         return used;
     }

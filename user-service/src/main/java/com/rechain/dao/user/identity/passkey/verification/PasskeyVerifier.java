@@ -127,8 +127,8 @@ public class PasskeyVerifier {
             SignedChallenge signed,
             byte[] challenge,
             boolean alone) {
-        if (!isHolder(passkey, signed, alone)) {
-            return refused(passkey, "another-holder");
+        if (!matchesUserHandle(passkey, signed, alone)) {
+            return logRefusal(passkey, "another-holder");
         }
         try {
             AuthenticationData data =
@@ -140,19 +140,19 @@ public class PasskeyVerifier {
                                     null,
                                     alone,
                                     true));
-            AuthenticatorData<?> now = data.getAuthenticatorData();
+            AuthenticatorData<?> authenticatorData = data.getAuthenticatorData();
             return Optional.of(
                     new VerifiedPasskey(
-                            passkey.id(), passkey.accountId(), now.getSignCount(), now.isFlagBS()));
+                            passkey.id(), passkey.accountId(), authenticatorData.getSignCount(), authenticatorData.isFlagBS()));
         } catch (MaliciousCounterValueException _) {
-            return refused(passkey, "cloned");
+            return logRefusal(passkey, "cloned");
         } catch (RuntimeException e) { // any parser exception means invalid input
             LOG.debug("A passkey was refused", e);
-            return refused(passkey, "invalid");
+            return logRefusal(passkey, "invalid");
         }
     }
 
-    private Optional<VerifiedPasskey> refused(Passkey passkey, String reason) {
+    private Optional<VerifiedPasskey> logRefusal(Passkey passkey, String reason) {
         log.passkeyRefused(passkey.accountId(), passkey.id(), reason);
         return Optional.empty();
     }
@@ -166,7 +166,7 @@ public class PasskeyVerifier {
                 decode(response.signature()));
     }
 
-    private static boolean isHolder(Passkey passkey, SignedChallenge signed, boolean alone) {
+    private static boolean matchesUserHandle(Passkey passkey, SignedChallenge signed, boolean alone) {
         String handle = signed.response().userHandle();
         return handle == null
                 ? !alone

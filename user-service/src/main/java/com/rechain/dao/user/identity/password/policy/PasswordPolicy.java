@@ -21,7 +21,7 @@ public class PasswordPolicy {
             List.of("rechain dao", "rechain-dao", "rechaindao", "rechain");
     private static final int MIN_CONTEXT_WORD_LENGTH = 3;
     // The minimum number of characters that must remain once names are removed.
-    private static final int OWN_CHARACTERS = 8;
+    private static final int MIN_REMAINING_LENGTH = 8;
 
     private final CommonPasswords common = CommonPasswords.load();
 
@@ -45,18 +45,18 @@ public class PasswordPolicy {
         if (common.contains(folded)) {
             return Optional.of(PasswordFlaw.COMMON);
         }
-        return isAboutContext(folded, names)
+        return isMostlyContextWords(folded, names)
                 ? Optional.of(PasswordFlaw.ABOUT_YOU)
                 : Optional.empty();
     }
 
-    private boolean isAboutContext(String folded, Collection<String> names) {
+    private boolean isMostlyContextWords(String folded, Collection<String> names) {
         String rest = folded;
         for (String word : contextWords(names)) {
             rest = rest.replace(word, "");
         }
         return rest.length() < folded.length()
-                && Repetition.unit(Padding.strip(rest)).length() < OWN_CHARACTERS;
+                && Repetition.unit(Padding.strip(rest)).length() < MIN_REMAINING_LENGTH;
     }
 
     /**

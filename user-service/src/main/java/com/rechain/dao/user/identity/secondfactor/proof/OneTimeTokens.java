@@ -35,13 +35,13 @@ public class OneTimeTokens {
     private static final int RANDOM_LENGTH = 16;
     private static final int SIGNED_LENGTH = RANDOM_LENGTH + Long.BYTES;
 
-    private final HmacSha256 proofs;
+    private final HmacSha256 hmac;
     private final Primary primary;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
     OneTimeTokens(TokenConfig config, Primary primary, Clock clock) {
-        proofs = HmacSha256.withKey(KEY_PURPOSE + config.keyEncryptionKey());
+        hmac = HmacSha256.withKey(KEY_PURPOSE + config.keyEncryptionKey());
         this.primary = primary;
         this.clock = clock;
     }
@@ -108,6 +108,6 @@ public class OneTimeTokens {
         byte[] about = purpose.getBytes(StandardCharsets.UTF_8);
         byte[] message =
                 ByteBuffer.allocate(signed.length + about.length).put(signed).put(about).array();
-        return Arrays.copyOf(proofs.of(message), LENGTH - SIGNED_LENGTH);
+        return Arrays.copyOf(hmac.of(message), LENGTH - SIGNED_LENGTH);
     }
 }

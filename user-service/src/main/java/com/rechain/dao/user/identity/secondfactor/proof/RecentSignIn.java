@@ -28,16 +28,16 @@ public class RecentSignIn {
 
     /**
      * Whether the caller may change their sign-in methods now. Throws for wallet accounts; see
-     * {@link WalletAccounts#refuse}.
+     * {@link WalletAccounts#refuseWalletCaller}.
      */
-    public boolean isGivenBy(Caller caller) {
-        WalletAccounts.refuse(caller);
+    public boolean mayChangeSignInMethods(Caller caller) {
+        WalletAccounts.refuseWalletCaller(caller);
         return isRecent(caller);
     }
 
     /** Whether the caller has signed in, or entered the password again, in the last ten minutes. */
     public boolean isRecent(Caller caller) {
-        return sessions.isProvedSince(
+        return sessions.isAuthenticatedSince(
                 caller.userId(), caller.sessionId(), clock.instant().minus(RECENT));
     }
 

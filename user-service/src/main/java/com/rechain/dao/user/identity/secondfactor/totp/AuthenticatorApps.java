@@ -35,7 +35,7 @@ public class AuthenticatorApps {
     private static final Duration CONFIRMED_WITHIN = Duration.ofMinutes(15);
     // NIST SP 800-63B allows at most 100 consecutive failures; a code has only six digits.
     private static final int MAX_FAILURES = 100;
-    private static final int TOLD_AFTER_FAILURES = 10;
+    private static final int NOTIFY_AFTER_FAILURES = 10;
 
     private final TotpRows rows;
     private final FactorChanges factors;
@@ -97,7 +97,7 @@ public class AuthenticatorApps {
         if (stepOfNewApp(accountId, code).isEmpty()) {
             return withoutNewApp(accountId, code);
         }
-        NewRecoveryCodes codes = factors.codesFor(accountId);
+        NewRecoveryCodes codes = factors.prepareRecoveryCodes(accountId);
         return QuarkusTransaction.requiringNew().call(() -> confirm(accountId, code, codes));
     }
 
@@ -111,7 +111,7 @@ public class AuthenticatorApps {
         }
         rows.delete(accountId, true);
         rows.confirm(accountId, step.getAsLong(), clock.instant());
-        return new Confirmed(factors.added(accountId, MailNotice.AUTHENTICATOR_APP_ADDED, codes));
+        return new Confirmed(factors.completeAddition(accountId, MailNotice.AUTHENTICATOR_APP_ADDED, codes));
     }
 
     private OptionalLong stepOfNewApp(UUID accountId, String code) {
@@ -150,7 +150,7 @@ public class AuthenticatorApps {
                 .call(() -> {
                     boolean removed = factors.lock(accountId) && rows.delete(accountId, true);
                     if (removed) {
-                        factors.removed(accountId);
+                        factors.completeRemoval(accountId);
                     }
                     return removed;
                 });
@@ -173,9 +173,9 @@ public class AuthenticatorApps {
             return OptionalLong.empty();
         }
         OptionalLong step = match(accountId, app.get(), code);
-        if (step.isEmpty() && app.get().failures() == TOLD_AFTER_FAILURES) {
+        if (step.isEmpty() && app.get().failures() == NOTIFY_AFTER_FAILURES) {
             QuarkusTransaction.requiringNew()
-                    .run(() -> mails.tell(accountId, MailNotice.WRONG_CODES, Map.of()));
+                    .run(() -> mails.send(accountId, MailNotice.WRONG_CODES, Map.of()));
         }
         return step;
     }
@@ -188,8 +188,8 @@ public class AuthenticatorApps {
 
     /** Resets the count of wrong codes after a successful sign-in. */
     @Transactional(TxType.MANDATORY)
-    public void forgetFailures(UUID accountId) {
-        rows.forgetFailures(accountId);
+    public void resetFailures(UUID accountId) {
+        rows.resetFailures(accountId);
     }
 
     private OptionalLong match(UUID accountId, StoredTotp app, String code) {

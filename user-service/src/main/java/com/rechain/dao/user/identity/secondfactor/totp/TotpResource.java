@@ -55,7 +55,7 @@ public class TotpResource {
     @Problems({"recent-sign-in-required", "wallet-only"})
     public Response begin() {
         Caller me = caller.require();
-        return recentSignIn.isGivenBy(me)
+        return recentSignIn.mayChangeSignInMethods(me)
                 ? apps.begin(me).map(NoStoreResponses::ok).orElseGet(RecentSignIn::missing)
                 : RecentSignIn.missing();
     }
@@ -100,7 +100,7 @@ public class TotpResource {
     @Problems("not-found: I have none")
     public Response remove() {
         Caller me = caller.require();
-        if (!recentSignIn.isGivenBy(me)) {
+        if (!recentSignIn.mayChangeSignInMethods(me)) {
             return RecentSignIn.missing();
         }
         return apps.remove(me.userId())

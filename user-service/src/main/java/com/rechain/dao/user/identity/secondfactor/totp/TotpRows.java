@@ -64,11 +64,11 @@ class TotpRows {
     }
 
     /** Counts a failure; returns false if there is no app or the limit is reached. */
-    boolean countFailure(UUID accountId, int most) {
-        return primary.call(c -> Sql.of(COUNT_FAILURE).with(accountId, most).update(c)) == 1;
+    boolean countFailure(UUID accountId, int maxFailures) {
+        return primary.call(c -> Sql.of(COUNT_FAILURE).with(accountId, maxFailures).update(c)) == 1;
     }
 
-    void forgetFailures(UUID accountId) {
+    void resetFailures(UUID accountId) {
         primary.call(c ->
                 Sql.of("UPDATE totp SET failures = 0 WHERE account_id = ? AND confirmed = TRUE")
                         .with(accountId)

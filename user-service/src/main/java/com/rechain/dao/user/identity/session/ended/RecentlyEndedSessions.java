@@ -67,7 +67,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     }
 
     /** How long other processes must remember a session that ends now. */
-    public Duration keep() {
+    public Duration retention() {
         return tokens.lifetime().plus(AccessTokenVerifier.LEEWAY).plus(LONGEST_COMMIT);
     }
 
@@ -91,7 +91,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
             long age = Duration.ofNanos(System.nanoTime() - reading.nanos()).toMillis();
             return new EndedSessionsUpdate(
                     reading.asOf(),
-                    keep().toSeconds(),
+                    retention().toSeconds(),
                     reading.sessions(),
                     reading.changes().size() > MAX_CHANGES
                             ? null
@@ -154,10 +154,10 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
 
     EndedSessionsUpdate withoutMembers(@Nullable Instant since) {
         Instant now = clock.instant();
-        Instant oldest = now.minus(keep());
+        Instant oldest = now.minus(retention());
         Instant from = since == null ? oldest : since.minus(LONGEST_COMMIT);
         List<UUID> sessions = find(from.isBefore(oldest) ? oldest : from);
-        return new EndedSessionsUpdate(now, keep().toSeconds(), sessions);
+        return new EndedSessionsUpdate(now, retention().toSeconds(), sessions);
     }
 
     /** Reads the replica if the primary is down. No session can end then, so none is missing. */

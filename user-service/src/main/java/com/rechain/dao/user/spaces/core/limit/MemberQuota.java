@@ -16,10 +16,10 @@ final class MemberQuota {
     /** A share is 1/SHARES of the free slots. Must exceed the number of processes. */
     private static final int SHARES = 100;
 
-    private static final Duration VALID = Duration.ofMinutes(1);
+    private static final Duration SHARE_LIFETIME = Duration.ofMinutes(1);
 
     /** Smaller spaces are counted quickly enough. */
-    private static final int LARGE = 1_000;
+    private static final int MIN_MEMBERS_FOR_SHARE = 1_000;
 
     private final Map<UUID, Share> shares = new ConcurrentHashMap<>();
 
@@ -30,24 +30,24 @@ final class MemberQuota {
     private record Share(int most, int places, Instant until) {}
 
     /** Uses one reserved slot; returns false if the members must be counted. */
-    boolean take(UUID spaceId, int most, Instant now) {
+    boolean take(UUID spaceId, int maxMembers, Instant now) {
         Share left =
                 shares.computeIfPresent(
                         spaceId,
                         (_, share) ->
-                                share.most() == most
+                                share.most() == maxMembers
                                                 && share.places() > 0
                                                 && now.isBefore(share.until())
-                                        ? new Share(most, share.places() - 1, share.until())
+                                        ? new Share(maxMembers, share.places() - 1, share.until())
                                         : null);
         return left != null;
     }
 
     /** Reserves a new share from a count taken just before one more member joins. */
-    void counted(UUID spaceId, int most, int members, Instant now) {
-        int places = (most - members) / SHARES;
-        if (members >= LARGE && places > 0) {
-            shares.put(spaceId, new Share(most, places, now.plus(VALID)));
+    void reserveShare(UUID spaceId, int maxMembers, int members, Instant now) {
+        int places = (maxMembers - members) / SHARES;
+        if (members >= MIN_MEMBERS_FOR_SHARE && places > 0) {
+            shares.put(spaceId, new Share(maxMembers, places, now.plus(SHARE_LIFETIME)));
         }
     }
 }

@@ -29,9 +29,9 @@ public class SpaceLimits {
             SELECT s.closed_reason, l.members, l.open_proposals, l.invitations_per_day
             FROM space s LEFT JOIN space_limits l ON l.space_id = s.id WHERE s.id = ?\
             """;
-    private static final String MEMBERS =
+    private static final String COUNT_MEMBERS =
             "SELECT COUNT(*) FROM membership WHERE space_id = ? AND state = 'ACTIVE'";
-    private static final String INVITATIONS =
+    private static final String COUNT_INVITATIONS =
             """
             SELECT COUNT(*) FROM invitation
             WHERE space_id = ? AND sent_at > ? AND kind <> 'LINK'\
@@ -40,7 +40,7 @@ public class SpaceLimits {
 
     private final Primary primary;
     private final LimitConfig defaults;
-    private final MemberQuota places = new MemberQuota();
+    private final MemberQuota memberQuota = new MemberQuota();
     private final Clock clock;
 
     SpaceLimits(Primary primary, LimitConfig defaults, Clock clock) {
@@ -66,7 +66,7 @@ public class SpaceLimits {
      * @throws ProblemException {@code space-closed}
      */
     public void requireOpen(UUID spaceId) {
-        open(spaceId);
+        limitsOfOpenSpace(spaceId);
     }
 
     /**
@@ -76,15 +76,15 @@ public class SpaceLimits {
      * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
      */
     @Transactional(TxType.MANDATORY)
-    public void requirePlace(UUID spaceId) {
-        int most = open(spaceId).members();
+    public void requireRoomForMember(UUID spaceId) {
+        int max = limitsOfOpenSpace(spaceId).members();
         Instant now = clock.instant();
-        if (!places.take(spaceId, most, now)) {
-            int members = count(Sql.of(MEMBERS).with(spaceId));
-            if (members >= most) {
-                throw new ProblemException(reached("members", most, "members"));
+        if (!memberQuota.take(spaceId, max, now)) {
+            int members = count(Sql.of(COUNT_MEMBERS).with(spaceId));
+            if (members >= max) {
+                throw new ProblemException(limitReached("members", max, "members"));
             }
-            places.counted(spaceId, most, members, now);
+            memberQuota.reserveShare(spaceId, max, members, now);
         }
     }
 
@@ -95,11 +95,11 @@ public class SpaceLimits {
      * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
      */
     @Transactional(TxType.MANDATORY)
-    public void requireFewInvitations(UUID spaceId) {
-        int most = open(spaceId).invitationsPerDay();
-        if (invitedToday(spaceId) > most) {
+    public void requireWithinInvitationLimit(UUID spaceId) {
+        int max = limitsOfOpenSpace(spaceId).invitationsPerDay();
+        if (invitedToday(spaceId) > max) {
             throw new ProblemException(
-                    reached("invitationsPerDay", most, "invitations in 24 hours"));
+                    limitReached("invitationsPerDay", max, "invitations in 24 hours"));
         }
     }
 
@@ -110,11 +110,11 @@ public class SpaceLimits {
      */
     @Transactional(TxType.MANDATORY)
     public int invitationsLeft(UUID spaceId) {
-        return Math.max(0, open(spaceId).invitationsPerDay() - invitedToday(spaceId));
+        return Math.max(0, limitsOfOpenSpace(spaceId).invitationsPerDay() - invitedToday(spaceId));
     }
 
     private int invitedToday(UUID spaceId) {
-        return count(Sql.of(INVITATIONS).with(spaceId, clock.instant().minus(DAY)));
+        return count(Sql.of(COUNT_INVITATIONS).with(spaceId, clock.instant().minus(DAY)));
     }
 
     /** The error response for a request to a closed space. */
@@ -124,16 +124,16 @@ public class SpaceLimits {
                 .and("reason", reason);
     }
 
-    private static Problem reached(String limit, int most, String counted) {
+    private static Problem limitReached(String limit, int max, String counted) {
         return UserProblem.SPACE_LIMIT_REACHED
                 .with(
                         "This space can have at most %d %s. Ask the operators of the platform for more."
-                                .formatted(most, counted))
+                                .formatted(max, counted))
                 .and("limit", limit)
-                .and("most", most);
+                .and("most", max);
     }
 
-    private Limits open(UUID spaceId) {
+    private Limits limitsOfOpenSpace(UUID spaceId) {
         SpaceTerms terms = find(spaceId).orElseGet(() -> new SpaceTerms(null, defaults()));
         String reason = terms.closedReason();
         if (reason != null) {
@@ -157,7 +157,7 @@ public class SpaceLimits {
                                 defaults.invitationsPerDay())));
     }
 
-    private static int or(@Nullable Integer own, int usual) {
-        return own == null ? usual : own;
+    private static int or(@Nullable Integer override, int defaultValue) {
+        return override == null ? defaultValue : override;
     }
 }

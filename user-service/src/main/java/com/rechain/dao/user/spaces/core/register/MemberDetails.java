@@ -43,7 +43,7 @@ public record MemberDetails(
     }
 
     /** Applies this update to {@code before} and returns the details to store. */
-    public MemberDetails over(MemberDetails before) {
+    public MemberDetails applyTo(MemberDetails before) {
         return new MemberDetails(
                 orNull(number == null ? before.number : number),
                 orNull(postalAddress == null ? before.postalAddress : postalAddress));

@@ -66,7 +66,7 @@ public class RegisterDetails {
         List<UUID> emptied = new ArrayList<>();
         changes.forEach((id, change) -> {
             MemberDetails before = stored.getOrDefault(id, MemberDetails.NONE);
-            MemberDetails after = change.over(before);
+            MemberDetails after = change.applyTo(before);
             if (after.equals(before)) {
                 return;
             }
@@ -83,7 +83,7 @@ public class RegisterDetails {
 
     /** Moves the details stored under invitation or member ids to the person's new id. */
     @Transactional(TxType.MANDATORY)
-    public void pass(List<UUID> from, UUID to) {
+    public void moveTo(List<UUID> from, UUID to) {
         Sql select =
                 Sql.of("SELECT * FROM register_entry WHERE person_id IN ")
                         .add(Sql.marks(from.size()), from.toArray())

@@ -41,8 +41,8 @@ class MemberAnnouncer implements MemberChangeQuery {
     }
 
     /** Announces a change of the current transaction after its commit. */
-    void changed(@Nullable Membership before, Membership after) {
-        Changed all = ofTransaction();
+    void announceAfterCommit(@Nullable Membership before, Membership after) {
+        Changed all = pendingChanges();
         all.accountIds.add(after.accountId());
         all.revokes |= before != null && before.isActive() && !before.equals(after);
         if (isAdmin(before) != isAdmin(after)) {
@@ -60,7 +60,7 @@ class MemberAnnouncer implements MemberChangeQuery {
         return Sql.of(CHANGED).with(from, limit);
     }
 
-    private Changed ofTransaction() {
+    private Changed pendingChanges() {
         if (transaction.getResource(Changed.class) instanceof Changed known) {
             return known;
         }

@@ -89,7 +89,7 @@ public class Roster {
     @Transactional(TxType.MANDATORY)
     public MemberView admitNew(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
-        limits.requirePlace(spaceId);
+        limits.requireRoomForMember(spaceId);
         Membership former = memberships.find(spaceId, accountId).orElse(null);
         changes.add(
                 former,

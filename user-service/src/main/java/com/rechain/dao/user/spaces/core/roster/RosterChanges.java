@@ -73,7 +73,7 @@ public class RosterChanges {
     public void add(@Nullable Membership former, Membership member, Weight weight, Reason reason) {
         store(former, member, reason.effectiveAt());
         if (reason.source() != WeightSource.FOUNDED) {
-            log.added(member, weight, reason);
+            log.recordAdded(member, weight, reason);
         }
         // Record a returning member's weight even if 0: the next return depends on it.
         if (former != null || differs(member, weight, reason)) {
@@ -87,7 +87,7 @@ public class RosterChanges {
         Membership before =
                 memberships.find(membership.spaceId(), membership.accountId()).orElseThrow();
         Weight weightBefore = weight(before.spaceId(), before.accountId(), reason.effectiveAt());
-        log.changed(before.role(), weightBefore, membership, weight, reason);
+        log.recordChanged(before.role(), weightBefore, membership, weight, reason);
         if (!membership.isActive()) {
             links.endBallotLinks(membership.spaceId(), membership.accountId());
         }
@@ -112,7 +112,7 @@ public class RosterChanges {
 
     /** Writes a member's row. The listener revokes what the old or new row does not allow. */
     void store(@Nullable Membership before, Membership after, Instant now) {
-        announcer.changed(before, after);
+        announcer.announceAfterCommit(before, after);
         if (before == null) {
             memberships.insert(after, now);
         } else if (before.equals(after)) {

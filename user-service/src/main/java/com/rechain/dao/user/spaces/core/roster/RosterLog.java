@@ -33,9 +33,9 @@ class RosterLog {
     }
 
     /** Records a new member's role and weight if they differ from the defaults. */
-    void added(Membership member, Weight weight, Reason reason) {
+    void recordAdded(Membership member, Weight weight, Reason reason) {
         if (member.role() != SpaceRole.MEMBER) {
-            role(null, member, reason);
+            recordRoleChange(null, member, reason);
         }
         if (reason.source() == WeightSource.SET
                 && !weight.equals(
@@ -44,14 +44,14 @@ class RosterLog {
         }
     }
 
-    void changed(
+    void recordChanged(
             SpaceRole roleBefore,
             Weight weightBefore,
             Membership member,
             Weight weight,
             Reason reason) {
         if (member.isActive() && member.role() != roleBefore) {
-            role(roleBefore, member, reason);
+            recordRoleChange(roleBefore, member, reason);
         }
         if (member.isActive() || !reason.by().equals(member.accountId())) {
             add(
@@ -61,7 +61,7 @@ class RosterLog {
         }
     }
 
-    private void role(@Nullable SpaceRole before, Membership member, Reason reason) {
+    private void recordRoleChange(@Nullable SpaceRole before, Membership member, Reason reason) {
         add(member, new Change(ChangeKind.ROLE, member.accountId(), before, member.role()), reason);
         audit.add(
                 AuditKind.ROLE_CHANGED,

@@ -175,15 +175,15 @@ public class SpaceResource {
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
         SpaceKey key = SpaceKey.parse(idOrSlug);
-        Optional<PreparedResponse> open = cache.find(key);
-        if (open.isPresent()) {
-            List<String> tags = PublicSpaceCache.sharedCacheTags(open.get().scope());
-            return responses.shared(open.get(), known, tags).build();
+        Optional<PreparedResponse> cached = cache.find(key);
+        if (cached.isPresent()) {
+            List<String> tags = PublicSpaceCache.sharedCacheTags(cached.get().scope());
+            return responses.shared(cached.get(), known, tags).build();
         }
         return caller.userId()
                 .flatMap(member -> reads.visible(key, Optional.of(member)))
                 .map(SpaceResource::ok)
-                .orElseGet(SpaceResource::unknown);
+                .orElseGet(SpaceResource::notFound);
     }
 
     @PATCH
@@ -217,7 +217,7 @@ public class SpaceResource {
                     ProblemResponses.of(
                             PlatformProblem.FORBIDDEN.with(
                                     "Only owners and admins may change a space."));
-            case UnknownSpace() -> unknown();
+            case UnknownSpace() -> notFound();
         };
     }
 
@@ -243,7 +243,7 @@ public class SpaceResource {
                 .build();
     }
 
-    private static Response unknown() {
+    private static Response notFound() {
         return ProblemResponses.of(NotFound.space());
     }
 }

@@ -70,11 +70,11 @@ public class SpaceSizes {
             delayed = "1m",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void countDue() {
-        primary.call(Sql.of(DUE).with(clock.instant())::ids).forEach(this::count);
+        primary.call(Sql.of(DUE).with(clock.instant())::ids).forEach(this::recount);
     }
 
     /** Stores the member counts of a space. Recounts after a tenth of its age, 6 h at most. */
-    public void count(UUID spaceId) {
+    public void recount(UUID spaceId) {
         primary.call(connection -> store(connection, spaceId, clock.instant()));
     }
 

@@ -102,7 +102,7 @@ public class WeightLedger {
                         Sql.of(LOCK)
                                 .with(spaceId)
                                 .first(c, row -> Columns.instant(row, "settled_through")))
-                .map(this::after);
+                .map(this::nextEffectiveTime);
     }
 
     /** Like {@link #lock}, for a space that is known to exist. */
@@ -165,7 +165,7 @@ public class WeightLedger {
         return new Weight(row.getBigDecimal("weight").toBigIntegerExact());
     }
 
-    private Instant after(Instant settled) {
+    private Instant nextEffectiveTime(Instant settled) {
         Instant now = clock.instant();
         return now.isAfter(settled) ? now : settled.plus(1, ChronoUnit.MICROS);
     }

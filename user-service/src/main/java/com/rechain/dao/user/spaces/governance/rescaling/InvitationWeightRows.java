@@ -33,12 +33,12 @@ final class InvitationWeightRows {
                                 .formatted(rescaling.from().text(weight.value())));
             }
         }
-        int more = rescaling.to() - rescaling.from().decimals();
-        BigInteger factor = BigInteger.TEN.pow(Math.abs(more));
+        int addedDecimals = rescaling.to() - rescaling.from().decimals();
+        BigInteger factor = BigInteger.TEN.pow(Math.abs(addedDecimals));
         Sql update =
-                more > 0
+                addedDecimals > 0
                         ? Sql.of(MULTIPLY)
-                                .with(BigInteger.TEN.pow(WeightScale.MAX_DIGITS - more), factor)
+                                .with(BigInteger.TEN.pow(WeightScale.MAX_DIGITS - addedDecimals), factor)
                         : Sql.of(DIVIDE).with(factor, factor);
         return update.with(rescaling.spaceId()).update(connection);
     }

@@ -52,7 +52,7 @@ class WeightRescaling implements SpaceWeights {
     public void change(UUID spaceId, WeightScale from, WeightScale to, UUID editor) {
         boolean converts = from.decimals() != to.decimals();
         if (converts) {
-            votes.waitingWithAmounts(spaceId).ifPresent(WeightRescaling::refuseFor);
+            votes.waitingWithAmounts(spaceId).ifPresent(WeightRescaling::refuseForProposal);
             votes.meetingWithAmounts(spaceId).ifPresent(WeightRescaling::refuseForMeeting);
         }
         Instant now = ledger.lockExisting(spaceId);
@@ -71,7 +71,7 @@ class WeightRescaling implements SpaceWeights {
         }
     }
 
-    private static void refuseFor(long number) {
+    private static void refuseForProposal(long number) {
         throw new ProblemException(
                 UserProblem.WEIGHT_DECIMALS_IN_USE
                         .with(

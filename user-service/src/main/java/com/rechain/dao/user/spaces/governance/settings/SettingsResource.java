@@ -61,7 +61,7 @@ public class SettingsResource {
         return spaces.visible(SpaceKey.parse(idOrSlug), caller.userId())
                 .flatMap(space -> reads.find(space.id(), version))
                 .map(SettingsResource::ok)
-                .orElseGet(SettingsResource::unknown);
+                .orElseGet(SettingsResource::notFound);
     }
 
     @PUT
@@ -101,7 +101,7 @@ public class SettingsResource {
             case SettingsOutcome.Invalid(String why) ->
                     ProblemResponses.of(PlatformProblem.MALFORMED_REQUEST.with(why));
             case SettingsOutcome.Refused(var problem) -> ProblemResponses.of(problem);
-            case SettingsOutcome.UnknownSpace() -> unknown();
+            case SettingsOutcome.UnknownSpace() -> notFound();
         };
     }
 
@@ -111,7 +111,7 @@ public class SettingsResource {
                 .build();
     }
 
-    private static Response unknown() {
+    private static Response notFound() {
         return ProblemResponses.of(
                 PlatformProblem.NOT_FOUND.with(
                         "There is no such space, or its settings have no such version."));

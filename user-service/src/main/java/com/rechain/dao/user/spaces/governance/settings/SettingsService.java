@@ -95,24 +95,24 @@ public class SettingsService {
             return new SettingsOutcome.NotAllowed();
         }
         Instant now = ledger.lockExisting(space.id());
-        SettingsView present = primary.call(c -> SettingsRows.latest(c, space.id()));
-        if (present.settings().onlyByProposal()) {
+        SettingsView current = primary.call(c -> SettingsRows.latest(c, space.id()));
+        if (current.settings().onlyByProposal()) {
             return new SettingsOutcome.OnlyByProposal();
         }
-        if (!new EntityTag(present.version()).isNamedBy(ifMatch)) {
+        if (!new EntityTag(current.version()).isNamedBy(ifMatch)) {
             return new SettingsOutcome.Stale();
         }
-        Settings whole = space.kind().select(policies).fillOmitted(present.settings(), wanted);
-        return checked(present, whole, valid -> store(present, valid, Author.person(editor, now)));
+        Settings whole = space.kind().select(policies).fillOmitted(current.settings(), wanted);
+        return checkAndApply(current, whole, valid -> store(current, valid, Author.person(editor, now)));
     }
 
     /** Checks the merge patch {@code changes} without setting anything. */
     @Transactional
     public SettingsOutcome preview(UUID spaceId, ObjectNode changes) {
-        SettingsView present = find(spaceId).orElse(null);
-        return present == null
+        SettingsView current = find(spaceId).orElse(null);
+        return current == null
                 ? new SettingsOutcome.UnknownSpace()
-                : patched(present, changes, _ -> new SettingsOutcome.Set(present));
+                : patchAndApply(current, changes, _ -> new SettingsOutcome.Set(current));
     }
 
     /** Applies the merge patch {@code changes} of a proposal that has passed. */
@@ -122,33 +122,33 @@ public class SettingsService {
         if (now == null) {
             return new SettingsOutcome.UnknownSpace();
         }
-        SettingsView present = primary.call(c -> SettingsRows.latest(c, spaceId));
-        return patched(
-                present,
+        SettingsView current = primary.call(c -> SettingsRows.latest(c, spaceId));
+        return patchAndApply(
+                current,
                 changes,
-                wanted -> store(present, wanted, Author.proposal(proposalId, now)));
+                wanted -> store(current, wanted, Author.proposal(proposalId, now)));
     }
 
-    private SettingsOutcome store(SettingsView present, Settings wanted, Author author) {
+    private SettingsOutcome store(SettingsView current, Settings wanted, Author author) {
         SettingsView next =
-                versions.add(present, wanted, author.userId(), author.proposalId(), author.at());
-        if (!next.sha256().equals(present.sha256())) {
+                versions.add(current, wanted, author.userId(), author.proposalId(), author.at());
+        if (!next.sha256().equals(current.sha256())) {
             log.add(
-                    present.spaceId(),
+                    current.spaceId(),
                     author,
-                    List.of(new Change(ChangeKind.RULES, null, present.version(), next.version())));
+                    List.of(new Change(ChangeKind.RULES, null, current.version(), next.version())));
         }
         return new SettingsOutcome.Set(next);
     }
 
-    private SettingsOutcome patched(
-            SettingsView present, ObjectNode changes, Function<Settings, SettingsOutcome> use) {
+    private SettingsOutcome patchAndApply(
+            SettingsView current, ObjectNode changes, Function<Settings, SettingsOutcome> onValid) {
         try {
-            JsonNode merged = merge(CanonicalSettings.tree(present.settings()), changes);
+            JsonNode merged = merge(CanonicalSettings.tree(current.settings()), changes);
             Settings wanted = CanonicalSettings.read(merged);
             String faults = faults(wanted);
             return faults.isEmpty()
-                    ? checked(present, wanted, use)
+                    ? checkAndApply(current, wanted, onValid)
                     : new SettingsOutcome.Invalid(faults);
         } catch (JsonProcessingException _) {
             return new SettingsOutcome.Invalid(
@@ -157,22 +157,22 @@ public class SettingsService {
         }
     }
 
-    private SettingsOutcome checked(
-            SettingsView present, Settings wanted, Function<Settings, SettingsOutcome> use) {
-        if (wanted.kind() != present.settings().kind()) {
+    private SettingsOutcome checkAndApply(
+            SettingsView current, Settings wanted, Function<Settings, SettingsOutcome> onValid) {
+        if (wanted.kind() != current.settings().kind()) {
             String why = "A space gets its token when it is founded, and keeps it.";
             return new SettingsOutcome.Refused(
                     PlatformProblem.malformed(new FieldError("settings.token", "fixed", why)));
         }
         SettingsPolicy policy = wanted.kind().select(policies);
-        Optional<Problem> refusal = policy.refuseChange(present.settings(), wanted);
+        Optional<Problem> refusal = policy.refuseChange(current.settings(), wanted);
         if (refusal.isPresent()) {
             return new SettingsOutcome.Refused(refusal.get());
         }
         Settings canonical = policy.canonical(wanted);
-        return check.refuse(present.spaceId(), canonical)
+        return check.refuse(current.spaceId(), canonical)
                 .<SettingsOutcome>map(SettingsOutcome.Refused::new)
-                .orElseGet(() -> use.apply(canonical));
+                .orElseGet(() -> onValid.apply(canonical));
     }
 
     private String faults(Settings wanted) {

@@ -39,14 +39,14 @@ class TemplateSettings implements FoundingSettings {
             UUID spaceId, SpaceTemplate template, NewSpace values, UUID founder, Instant now) {
         String zone = values.timeZone() == null ? timeZoneOf(founder) : values.timeZone();
         SettingsView defaults = SettingsView.defaults(spaceId);
-        Settings usual = Settings.DEFAULT;
+        Settings base = Settings.DEFAULT;
         Settings fromTemplate =
                 new Settings(
-                        usual.proposing(),
-                        usual.signOffs(),
-                        usual.timelock(),
+                        base.proposing(),
+                        base.signOffs(),
+                        base.timelock(),
                         template.terms().rules(values.countRepresented()),
-                        usual.onlyByProposal(),
+                        base.onlyByProposal(),
                         new Settings.Voting(template.terms().duration().toSeconds(), zone),
                         null);
         Settings initial = values.kind().select(policies).initial(fromTemplate, values);

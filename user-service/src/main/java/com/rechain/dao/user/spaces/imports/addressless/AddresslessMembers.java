@@ -48,7 +48,7 @@ public class AddresslessMembers {
             "UPDATE mail_link SET revoked_at = ? WHERE account_id = ? AND kind = 'BALLOT' AND revoked_at IS NULL AND address <> ''";
 
     private final AddresslessAccounts accounts;
-    private final AccountService closing;
+    private final AccountService accountService;
     private final ListAccess access;
     private final Roster roster;
     private final WeightLedger ledger;
@@ -59,7 +59,7 @@ public class AddresslessMembers {
 
     AddresslessMembers(
             AddresslessAccounts accounts,
-            AccountService closing,
+            AccountService accountService,
             ListAccess access,
             Roster roster,
             WeightLedger ledger,
@@ -69,7 +69,7 @@ public class AddresslessMembers {
             SpaceKinds kinds) {
         this.kept = kept;
         this.accounts = accounts;
-        this.closing = closing;
+        this.accountService = accountService;
         this.access = access;
         this.roster = roster;
         this.ledger = ledger;
@@ -100,7 +100,7 @@ public class AddresslessMembers {
     @Transactional(TxType.MANDATORY)
     public MemberView admit(UUID spaceId, NewMember person, Step step, UUID by, Instant now) {
         UUID id = accounts.create(spaceId, person.name(), person.sharedAddress(), person.locale());
-        note(spaceId, id, step, by, now);
+        logStep(spaceId, id, step, by, now);
         return roster.admitNew(
                 spaceId,
                 id,
@@ -132,17 +132,17 @@ public class AddresslessMembers {
         UUID spaceId = access.require(key, editorId).space().id();
         Instant now = ledger.lockExisting(spaceId);
         KnownPerson before = require(spaceId, accountId);
-        boolean moves = !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
-        if (moves) {
+        boolean addressChanges = !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
+        if (addressChanges) {
             requireShareable(spaceId, wanted.sharedAddress(), now);
             endMailedLinks(accountId, now);
-            note(spaceId, accountId, Step.READDRESSED, editorId, now);
+            logStep(spaceId, accountId, Step.READDRESSED, editorId, now);
         }
         if (!before.name().equals(wanted.name())) {
-            note(spaceId, accountId, Step.RENAMED, editorId, now);
+            logStep(spaceId, accountId, Step.RENAMED, editorId, now);
         }
         accounts.correct(
-                accountId, wanted.name(), moves ? wanted.sharedAddress() : before.address());
+                accountId, wanted.name(), addressChanges ? wanted.sharedAddress() : before.address());
     }
 
     /** Closes the account of a current or former member, who cannot sign in to close it. */
@@ -158,12 +158,12 @@ public class AddresslessMembers {
                     MembershipState.REMOVED,
                     new RosterChanges.Reason(editorId, now, WeightSource.LEFT));
         }
-        if (!(closing.close(accountId) instanceof CloseOutcome.Closed)) {
+        if (!(accountService.close(accountId) instanceof CloseOutcome.Closed)) {
             throw new ProblemException(
                     PlatformProblem.STATE_CONFLICT.with(
                             "Only the operators of the platform can release this account."));
         }
-        note(spaceId, accountId, Step.ERASED, editorId, now);
+        logStep(spaceId, accountId, Step.ERASED, editorId, now);
     }
 
     /**
@@ -204,14 +204,14 @@ public class AddresslessMembers {
             return;
         }
         String mailbox = KnownPerson.mailbox(address);
-        Predicate<KnownPerson> readsIt = person -> person.mailbox().equals(mailbox);
+        Predicate<KnownPerson> usesMailbox = person -> person.mailbox().equals(mailbox);
         if (primary.call(c -> KnownPeopleRows.others(c, spaceId, now)).stream()
-                .noneMatch(readsIt)) {
+                .noneMatch(usesMailbox)) {
             throw unshareable(
                     "shared-address", "must be the address of a member or of an invited person");
         }
         if (primary.call(c -> KnownPeopleRows.addressless(c, spaceId)).stream()
-                        .filter(readsIt.and(KnownPerson::isCurrent))
+                        .filter(usesMailbox.and(KnownPerson::isCurrent))
                         .count()
                 >= MAX_SHARING) {
             throw unshareable("shared-often", TOO_MANY_SHARING);
@@ -226,7 +226,7 @@ public class AddresslessMembers {
     }
 
     /** Adds a step to the log of the space, in the current transaction. */
-    public void note(UUID spaceId, UUID accountId, Step step, UUID by, Instant now) {
+    public void logStep(UUID spaceId, UUID accountId, Step step, UUID by, Instant now) {
         log.add(
                 spaceId,
                 ChangeLog.Author.person(by, now),

@@ -83,11 +83,11 @@ final class Likeness {
                                 && !address.contains(known.getFirst()))
                         || (hasSameNumber(line, holder)
                                 && listed.getFirst().equals(known.getFirst()));
-        return isConfirmed(line, holder, isLikely);
+        return confirmSamePerson(line, holder, isLikely);
     }
 
     /** Asks the uploader whether the line is this person, and records a "no". */
-    boolean isConfirmed(ListLine line, KnownPerson person, boolean isLikely) {
+    boolean confirmSamePerson(ListLine line, KnownPerson person, boolean isLikely) {
         boolean hasOtherNumber = hasOtherNumber(line, person);
         String label = hasOtherNumber ? number(person) + " | " + person.name() : person.name();
         if (list.isOtherPerson(line, label, hasOtherNumber || !isLikely)) {

@@ -92,7 +92,7 @@ public class ListComparison {
         UUID spaceId = editor.space().id();
         KnownPerson before =
                 primary.call(c -> KnownPeopleRows.addressless(c, spaceId, memberId)).orElseThrow();
-        members.note(
+        members.logStep(
                 spaceId,
                 memberId,
                 AddresslessMembers.Step.RENAMED,

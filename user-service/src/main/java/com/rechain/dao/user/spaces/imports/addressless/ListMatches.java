@@ -70,7 +70,7 @@ final class ListMatches {
         // An invitee admitted at a meeting's desk is addressless but still matches by email.
         addressless.stream()
                 .filter(person -> present.containsKey(person.id()))
-                .forEach(person -> take(Objects.requireNonNull(present.get(person.id())), person));
+                .forEach(person -> recordMatch(Objects.requireNonNull(present.get(person.id())), person));
         unknown.sort(Comparator.comparingInt(line -> line.row().index()));
         matchAll();
         known.forEach((line, person) -> present.put(person.id(), line));
@@ -108,9 +108,9 @@ final class ListMatches {
         }
         return lines.stream()
                 .filter(line ->
-                        best(line, sharers) < Likeness.SAME_NUMBER
-                                || best(line, holders) >= best(line, sharers))
-                .max(Comparator.comparingLong(line -> best(line, holders)))
+                        bestScore(line, sharers) < Likeness.SAME_NUMBER
+                                || bestScore(line, holders) >= bestScore(line, sharers))
+                .max(Comparator.comparingLong(line -> bestScore(line, holders)))
                 .filter(line ->
                         holders.stream()
                                 .max(
@@ -121,7 +121,7 @@ final class ListMatches {
                                 .orElse(true));
     }
 
-    private long best(ListLine line, List<KnownPerson> people) {
+    private long bestScore(ListLine line, List<KnownPerson> people) {
         return people.stream().mapToLong(person -> likeness.score(line, person)).max().orElse(0);
     }
 
@@ -140,8 +140,8 @@ final class ListMatches {
                 likeness::number,
                 likeness::number,
                 (line, person) ->
-                        likeness.isConfirmed(line, person, likeness.commonWords(line, person) > 0));
-        matchByName((line, person) -> likeness.isConfirmed(line, person, false));
+                        likeness.confirmSamePerson(line, person, likeness.commonWords(line, person) > 0));
+        matchByName((line, person) -> likeness.confirmSamePerson(line, person, false));
     }
 
     private boolean isSpelledAlike(ListLine line, KnownPerson person) {
@@ -166,12 +166,12 @@ final class ListMatches {
                     .limit(MAX_NAMESAKES)
                     .filter(person -> fits.test(line, person))
                     .findFirst()
-                    .ifPresent(person -> take(line, person));
+                    .ifPresent(person -> recordMatch(line, person));
         }
         unknown.removeIf(known::containsKey);
     }
 
-    private void take(ListLine line, KnownPerson person) {
+    private void recordMatch(ListLine line, KnownPerson person) {
         known.put(line, person);
         unmatched.remove(person);
     }

@@ -50,14 +50,14 @@ public final class ListedPeople {
         Map<String, List<ListLine>> seen = new HashMap<>();
         matches.unknown().forEach(list::takeOut);
         for (ListLine line : list.lines()) {
-            matches.known(line).ifPresent(person -> take(line, person));
+            matches.known(line).ifPresent(person -> takeKnownMember(line, person));
             seen.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>()).add(line);
         }
         SimilarNames absent =
                 new SimilarNames(matches.unknown().isEmpty() ? List.of() : matches.absent());
         for (ListLine line : matches.unknown()) {
             List<ListLine> namesakes = seen.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>());
-            check(line, namesakes, absent);
+            addOrRejectNewcomer(line, namesakes, absent);
             namesakes.add(line);
         }
     }
@@ -88,7 +88,7 @@ public final class ListedPeople {
                         likeness.commonWords(line, person) > 0 && !likeness.isDenied(line, person));
     }
 
-    private void take(ListLine line, KnownPerson person) {
+    private void takeKnownMember(ListLine line, KnownPerson person) {
         if (person.isCurrent()) {
             list.takeOut(line);
             members.add(
@@ -104,7 +104,7 @@ public final class ListedPeople {
         }
     }
 
-    private void check(ListLine line, List<ListLine> namesakes, SimilarNames absent) {
+    private void addOrRejectNewcomer(ListLine line, List<ListLine> namesakes, SimilarNames absent) {
         if (line.name() == null) {
             list.refuse(line, "unique", "must have a name, or an address of its own");
         } else if (namesakes.stream().anyMatch(other -> mayBeOne(line, other))) {

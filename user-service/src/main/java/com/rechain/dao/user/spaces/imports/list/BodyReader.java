@@ -24,8 +24,8 @@ final class BodyReader {
     private final Table table;
     private final List<Column> columns;
     private final ColumnMeanings meanings;
-    private final WeightScale ofSpace;
-    private final Meaning by;
+    private final WeightScale spaceScale;
+    private final Meaning personColumn;
     private final boolean namesStandAlone;
     private final boolean namesAreInAddresses;
     private final Map<String, Optional<PersonCell>> people = new HashMap<>();
@@ -35,13 +35,13 @@ final class BodyReader {
             Table table,
             List<Column> columns,
             ColumnMeanings meanings,
-            WeightScale ofSpace) {
+            WeightScale spaceScale) {
         this.list = list;
         this.table = table;
         this.columns = columns;
         this.meanings = meanings;
-        this.ofSpace = ofSpace;
-        by = meanings.person().orElseThrow();
+        this.spaceScale = spaceScale;
+        personColumn = meanings.person().orElseThrow();
         List<Row> named = table.body().stream().filter(this::namesPerson).toList();
         boolean isNarrow = named.isEmpty() || named.stream().anyMatch(row -> row.count() <= 2);
         namesStandAlone = isNarrow && meanings.index(Meaning.WEIGHT) < 0;
@@ -56,17 +56,17 @@ final class BodyReader {
         List<ListCell> corrections = list.options().corrections();
         List<Row> body = ListCell.apply(corrections, original, Math.min(width, columns.size()));
         selection.byContent(body, columns, today);
-        List<Row> used = body.stream().filter(selection::isUsed).filter(this::counts).toList();
+        List<Row> used = body.stream().filter(selection::isUsed).filter(this::isDataRow).toList();
 
-        WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, ofSpace);
+        WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, spaceScale);
         if (!weights.settle(list)) {
             return;
         }
-        table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(by))));
+        table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(personColumn))));
         if (!body.isEmpty()) {
             new NonPersonRowCheck(this, meanings, weights, selection, body, table.header()).check();
             readRows(body, selection, new RowReader(list, meanings, weights, width));
-            RepeatedPeople.settle(list, ofSpace.decimals());
+            RepeatedPeople.settle(list, spaceScale.decimals());
             askAboutLines();
         }
     }
@@ -74,9 +74,9 @@ final class BodyReader {
     private void readRows(List<Row> body, RowSelection selection, RowReader lines) {
         int count = 0;
         for (Row row : body) {
-            Optional<LeftOut> other = selection.leftOut(row);
-            if (other.isPresent()) {
-                list.add(other.get());
+            Optional<LeftOut> leftOut = selection.leftOut(row);
+            if (leftOut.isPresent()) {
+                list.add(leftOut.get());
             } else if (++count > list.purpose().maxLines()) {
                 throw FileRefusals.tooLarge(
                         "A list can have at most %d people".formatted(count - 1));
@@ -95,11 +95,11 @@ final class BodyReader {
 
     private Optional<PersonCell> person(Row row) {
         return people.computeIfAbsent(
-                row.cell(meanings.index(by)), cell -> PersonCell.read(by.kind(), cell));
+                row.cell(meanings.index(personColumn)), cell -> PersonCell.read(personColumn.kind(), cell));
     }
 
     private PersonCell withoutAddress(Row row) {
-        String cell = row.cell(meanings.index(by));
+        String cell = row.cell(meanings.index(personColumn));
         return PersonCell.withoutAddress(
                 namesAreInAddresses && PersonCell.isName(cell) ? cell : "");
     }
@@ -122,7 +122,7 @@ final class BodyReader {
     }
 
     /** Whether a row is a person and not a total. Only such rows are used to detect formats. */
-    boolean counts(Row row) {
+    boolean isDataRow(Row row) {
         return namesPerson(row) || (isAddressless(row) && !Hint.TOTAL.isIn(name(row)));
     }
 
@@ -134,9 +134,9 @@ final class BodyReader {
     /** False for a mistyped or misplaced email address, which must stay an error. */
     private boolean hasNameButNoAddress(Row row) {
         return list.readsAddressless()
-                && by == Meaning.EMAIL
+                && personColumn == Meaning.EMAIL
                 && !namesPerson(row)
-                && PersonCell.saysNone(row.cell(meanings.index(by)))
+                && PersonCell.saysNone(row.cell(meanings.index(personColumn)))
                 && !row.hasAddress()
                 && name(row).codePoints().anyMatch(Character::isLetter);
     }
@@ -161,11 +161,11 @@ final class BodyReader {
     }
 
     private void askAboutLines() {
-        int needed = list.decimals(ofSpace.decimals());
+        int needed = list.decimals(spaceScale.decimals());
         for (ListLine line : list.lines()) {
             BigDecimal amount = line.amount();
-            if (needed > ofSpace.decimals() && amount != null && amount.scale() == needed) {
-                list.ask(Questions.decimals(line, amount, ofSpace.decimals()));
+            if (needed > spaceScale.decimals() && amount != null && amount.scale() == needed) {
+                list.ask(Questions.decimals(line, amount, spaceScale.decimals()));
                 break;
             }
         }

@@ -63,7 +63,7 @@ public record ListLine(
         return Cells.nameWords(Objects.toString(name, "").replaceFirst(REMARK, ""));
     }
 
-    ListLine naming(PersonReference other) {
+    ListLine withPerson(PersonReference other) {
         PersonCell found = new PersonCell(other, text(), named.name());
         return new ListLine(row, place, found, amount, role, message, name, locale);
     }

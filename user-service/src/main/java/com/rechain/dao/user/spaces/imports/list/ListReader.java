@@ -30,17 +30,17 @@ public final class ListReader {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private final ListPurpose purpose;
     private final ListOptions options;
-    private final WeightScale ofSpace;
+    private final WeightScale spaceScale;
     private final ListFile file;
     private final Table table;
     private final List<Row> unmatched;
     private final List<Column> columns;
 
     private ListReader(
-            ListFile file, ListPurpose purpose, ListOptions options, WeightScale ofSpace) {
+            ListFile file, ListPurpose purpose, ListOptions options, WeightScale spaceScale) {
         this.purpose = purpose;
         this.options = options;
-        this.ofSpace = ofSpace;
+        this.spaceScale = spaceScale;
         this.file = file;
         Table plain = Table.of(Layouts.withoutDittos(file.rows()));
         boolean choosesName = options.columns().stream().anyMatch(one -> one.meaning().isName());
@@ -77,16 +77,16 @@ public final class ListReader {
         boolean isAcquired = LargeListLimit.acquire(content, MAX_WAIT);
         try {
             ListFile file = ListFiles.read(content, options.encoding(), options.sheet());
-            List<Question> asked = new ArrayList<>();
+            List<Question> questions = new ArrayList<>();
             List<String> sheets = file.sheetsWithPeople();
             if (sheets.size() > 1) {
                 String best = file.suggestedSheet();
-                asked.add(Questions.sheet(sheets).choosing(best, options.guess() ? best : null));
+                questions.add(Questions.sheet(sheets).withAnswers(best, options.guess() ? best : null));
                 if (options.guess() && !best.equals(sheets.getFirst())) {
                     file = ListFiles.read(content, null, best);
                 }
             }
-            return new ListReader(file, purpose, options, ofSpace).read(asked, today);
+            return new ListReader(file, purpose, options, ofSpace).read(questions, today);
         } finally {
             if (isAcquired) {
                 LargeListLimit.release();
@@ -95,18 +95,18 @@ public final class ListReader {
     }
 
     /** Asks each question only after the questions it depends on are answered. */
-    private PeopleList read(List<Question> asked, LocalDate today) {
+    private PeopleList read(List<Question> questions, LocalDate today) {
         ColumnMeanings meanings = meanings(options.columns());
         if (file.isEncodingGuessed()) {
-            encodingQuestion(meanings).ifPresent(asked::add);
+            encodingQuestion(meanings).ifPresent(questions::add);
         }
-        if (areSettled(asked)) {
-            meanings = settleColumns(meanings, new ArrayList<>(options.columns()), asked);
+        if (areSettled(questions)) {
+            meanings = settleColumns(meanings, new ArrayList<>(options.columns()), questions);
         }
         PeopleList list = new PeopleList(purpose, options, file, columns, meanings);
-        asked.forEach(list::ask);
-        if (areSettled(asked) && list.isComplete()) {
-            new BodyReader(list, table, columns, meanings, ofSpace).read(today);
+        questions.forEach(list::ask);
+        if (areSettled(questions) && list.isComplete()) {
+            new BodyReader(list, table, columns, meanings, spaceScale).read(today);
             int weight = meanings.index(Meaning.WEIGHT);
             if (weight >= 0 && columns.get(weight).isLookedUp()) {
                 String message =
@@ -119,34 +119,34 @@ public final class ListReader {
 
     /** Guesses one meaning at a time, because each can change the doubts about the others. */
     private ColumnMeanings settleColumns(
-            ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> asked) {
+            ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> questions) {
         ColumnDoubts doubts = new ColumnDoubts(columns, meanings, chosen);
         for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
             ColumnChoice taken = options.guess() ? doubt.suggested() : doubt.taken();
-            asked.add(
-                    Questions.column(doubt.choices(), columns).choosing(doubt.suggested(), taken));
+            questions.add(
+                    Questions.column(doubt.choices(), columns).withAnswers(doubt.suggested(), taken));
             if (options.guess()) {
                 chosen.add(doubt.suggested());
-                return settleColumns(meanings(chosen), chosen, asked);
+                return settleColumns(meanings(chosen), chosen, questions);
             }
         }
         return meanings;
     }
 
     private ColumnMeanings meanings(List<ColumnChoice> chosen) {
-        ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(ofSpace.unit(), ""));
+        ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(spaceScale.unit(), ""));
         ColumnMeanings found =
                 purpose == ListPurpose.WEIGHTS
                         ? guess.forWeights(options.addressless())
                         : guess.forInvitations(options.guess());
         if (options.addressless() || options.update()) {
-            guess.register(options.update());
+            guess.findRegisterColumns(options.update());
         }
         return found;
     }
 
-    private static boolean areSettled(List<Question> asked) {
-        return asked.stream().allMatch(question -> question.chosen() != null);
+    private static boolean areSettled(List<Question> questions) {
+        return questions.stream().allMatch(question -> question.chosen() != null);
     }
 
     /** Looks for garbled text in used cells, and in a header that may name another column. */

@@ -32,7 +32,7 @@ final class NonPersonRowCheck {
 
     private final BodyReader people;
     private final ColumnMeanings columns;
-    private final int person;
+    private final int personColumn;
     private final WeightCells weights;
     private final RowSelection selection;
     private final List<Row> body;
@@ -51,7 +51,7 @@ final class NonPersonRowCheck {
             @Nullable Row header) {
         this.people = people;
         this.columns = columns;
-        this.person = columns.index(columns.person().orElseThrow());
+        this.personColumn = columns.index(columns.person().orElseThrow());
         this.weights = weights;
         this.selection = selection;
         this.body = body;
@@ -93,21 +93,21 @@ final class NonPersonRowCheck {
                 doubts.add(doubt("total", row, isLikelyPerson(row)));
             } else if (mayBeFigure(row, isFooter)) {
                 boolean isFigure = countsAll(row) || (isFooter && sums.isFigure(row));
-                doubts.add(doubt("total", row, fits(row) && !isFigure));
-            } else if (isBare(row) && (afterGap || isLikelyHeading(row))) {
+                doubts.add(doubt("total", row, hasTypicalName(row) && !isFigure));
+            } else if (hasOnlyName(row) && (afterGap || isLikelyHeading(row))) {
                 headings.add(row);
             } else if (people.isAddressless(row) && mayBeHeader(row)) {
-                doubts.add(doubt("title", row, header != null && fits(row)));
+                doubts.add(doubt("title", row, header != null && hasTypicalName(row)));
             } else if (people.isAddressless(row)
-                    && (isBare(row) || !fits(row) || row.count() < fewestCells - 1)) {
+                    && (hasOnlyName(row) || !hasTypicalName(row) || row.count() < fewestCells - 1)) {
                 boolean hasWeight = weights.amount(row).filter(one -> one.signum() > 0).isPresent();
-                doubts.add(doubt("title", row, fits(row) || hasDetails(row) || hasWeight));
+                doubts.add(doubt("title", row, hasTypicalName(row) || hasDetails(row) || hasWeight));
             }
         }
         // If later groups have a heading, treat a name-only first row as a heading too.
         if (!headings.isEmpty()
                 && headings.getFirst().index() < named.getLast().index()
-                && isBare(body.getFirst())
+                && hasOnlyName(body.getFirst())
                 && doubts.removeIf(doubt -> doubt.rows().contains(body.getFirst()))) {
             headings.addFirst(body.getFirst());
         }
@@ -126,8 +126,8 @@ final class NonPersonRowCheck {
     /** Whether a row could be a total. A row with the valid handle "total" qualifies. */
     private boolean mayBeSum(Row row) {
         return people.namesPerson(row)
-                ? Hint.TOTAL.is(row.cell(person))
-                : !PersonCell.resemblesAddress(row.cell(person));
+                ? Hint.TOTAL.is(row.cell(personColumn))
+                : !PersonCell.resemblesAddress(row.cell(personColumn));
     }
 
     private boolean isCalledTotal(Row row) {
@@ -168,11 +168,11 @@ final class NonPersonRowCheck {
     }
 
     private boolean isLabelOfSum(Row row) {
-        return saysTotal(row) || (sums.has(row) && !fits(row));
+        return saysTotal(row) || (sums.has(row) && !hasTypicalName(row));
     }
 
     private boolean isLikelyPerson(Row row) {
-        boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !fits(row));
+        boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !hasTypicalName(row));
         return people.isAddressless(row)
                 && !(isLabel && (saysTotal(row) || sums.isLikelyTotal(row)))
                 && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
@@ -180,7 +180,7 @@ final class NonPersonRowCheck {
 
     /** Whether a row may be an unrecognised header: first, or a word above the addresses. */
     private boolean mayBeHeader(Row row) {
-        boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(person)).isEmpty();
+        boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(personColumn)).isEmpty();
         boolean isAbove =
                 header == null
                         ? hasWords && row.index() < named.getFirst().index()
@@ -189,7 +189,7 @@ final class NonPersonRowCheck {
     }
 
     /** Whether a row has only a name, in a list that has email addresses. */
-    private boolean isBare(Row row) {
+    private boolean hasOnlyName(Row row) {
         return row.count() == 1
                 && people.isAddressless(row)
                 && people.namesPerson(named.getFirst());
@@ -202,20 +202,20 @@ final class NonPersonRowCheck {
         boolean isBetween =
                 row.index() > named.getFirst().index() && row.index() < named.getLast().index();
         boolean isAkin = !Collections.disjoint(Cells.words(people.name(top)), Cells.words(name));
-        return !fits(row)
+        return !hasTypicalName(row)
                 || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
-                || (isBare(top) && isBetween && isAkin);
+                || (hasOnlyName(top) && isBetween && isAkin);
     }
 
     /** Whether a row's name has the same form as the other names in the list. */
-    private boolean fits(Row row) {
+    private boolean hasTypicalName(Row row) {
         return PersonCell.isName(people.name(row))
                 || !(haveFullNames || REMARK.matcher(people.name(row)).find());
     }
 
     /** Whether a row has more than a label and numbers, such as a street. */
     private static boolean hasDetails(Row row) {
-        return row.filled().filter(cell -> !NumberCell.isOne(cell)).count() > 1;
+        return row.filled().filter(cell -> !NumberCell.isNumber(cell)).count() > 1;
     }
 
     private static boolean saysTotal(Row row) {
@@ -233,10 +233,10 @@ final class NonPersonRowCheck {
     }
 
     private boolean isTitle(Row row) {
-        String cell = row.cell(person);
+        String cell = row.cell(personColumn);
         if (people.namesPerson(row)) {
             // "Members" above a column of handles is a valid handle too.
-            return columns.of(person) == Meaning.HANDLE
+            return columns.of(personColumn) == Meaning.HANDLE
                     && !PersonCell.isPerson(cell)
                     && weights.amount(row).isEmpty();
         }
@@ -255,7 +255,7 @@ final class NonPersonRowCheck {
         if (text.startsWith("#") && !text.endsWith("!") && !text.equals("#N/A")) {
             return row.cell(0).startsWith("# ") || row.count() == 1;
         }
-        if (PersonCell.resemblesAddress(row.cell(person))
+        if (PersonCell.resemblesAddress(row.cell(personColumn))
                 || weights.amount(row).filter(value -> value.signum() > 0).isPresent()) {
             return false;
         }
@@ -263,7 +263,7 @@ final class NonPersonRowCheck {
         boolean isUnits = row.number() < named.getFirst().number() && hasOnlyUnits(row);
         boolean isRemark = row.number() > named.getLast().number() && REMARK.matcher(text).find();
         boolean isName = people.isAddressless(row) && PersonCell.isName(text);
-        return (row.cell(person).isEmpty() && (isUnits || hasOnlyNumbers(row)))
+        return (row.cell(personColumn).isEmpty() && (isUnits || hasOnlyNumbers(row)))
                 || (row.count() == 1 && !isName && (afterGap || isRemark));
     }
 
@@ -273,6 +273,6 @@ final class NonPersonRowCheck {
     }
 
     private static boolean hasOnlyNumbers(Row row) {
-        return row.filled().allMatch(NumberCell::isOne);
+        return row.filled().allMatch(NumberCell::isNumber);
     }
 }

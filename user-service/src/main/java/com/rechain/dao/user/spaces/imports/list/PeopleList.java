@@ -65,13 +65,13 @@ public final class PeopleList {
         this.options = options;
         this.file = file;
         this.meanings = meanings;
-        for (Column of : columns) {
-            String header = Cells.shorten(of.header());
-            Meaning meaning = meanings.of(of.index());
-            int number = of.index() + 1;
+        for (Column column : columns) {
+            String header = Cells.shorten(column.header());
+            Meaning meaning = meanings.of(column.index());
+            int number = column.index() + 1;
             this.columns.add(
                     new ColumnView(
-                            number, header, meaning, of.example(), of.caption(), of.isHidden()));
+                            number, header, meaning, column.example(), column.caption(), column.isHidden()));
         }
     }
 
@@ -90,7 +90,7 @@ public final class PeopleList {
             answer = options.guess() ? group.isLikelyMeant() : isUsedByDefault;
             Question asked = Questions.group(group, file.format());
             String best = Questions.groupAnswer(group, group.isLikelyMeant());
-            ask(asked.choosing(best, Questions.groupAnswer(group, answer)));
+            ask(asked.withAnswers(best, Questions.groupAnswer(group, answer)));
         }
         return answer;
     }
@@ -166,7 +166,7 @@ public final class PeopleList {
 
     /** Makes a line refer to an account by its id. */
     public void identify(ListLine line, UUID accountId) {
-        add(line.naming(new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
+        add(line.withPerson(new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
     }
 
     public boolean readsAddressless() {
@@ -222,8 +222,8 @@ public final class PeopleList {
     }
 
     /** The decimals needed for all weights; at least as many as the space has. */
-    public int decimals(int ofSpace) {
-        return Math.max(ofSpace, decimals);
+    public int decimals(int spaceDecimals) {
+        return Math.max(spaceDecimals, decimals);
     }
 
     /**

@@ -54,7 +54,7 @@ public record Question(
         this(parameter, message, cell, answers, null, null);
     }
 
-    Question choosing(Object best, @Nullable Object taken) {
+    Question withAnswers(Object best, @Nullable Object taken) {
         return new Question(
                 parameter, message, cell, answers, best.toString(), Objects.toString(taken, null));
     }

@@ -125,7 +125,7 @@ public final class RepeatedPeople {
         List<Handling> ways =
                 List.of(Handling.values())
                         .subList(hasWeights ? 0 : 1, list.readsAddressless() ? 4 : 3);
-        list.ask(Questions.repeated(repeated.getFirst().get(1), ways).choosing(best, taken));
+        list.ask(Questions.repeated(repeated.getFirst().get(1), ways).withAnswers(best, taken));
         return taken;
     }
 

@@ -12,32 +12,32 @@ final class RoleConfirmation {
 
     /** The question that the roles of the list raise, if any. */
     static Optional<Question> of(PeopleList list, int column) {
-        List<ListLine> raised =
+        List<ListLine> elevated =
                 list.lines().stream()
                         .filter(line -> line.role() != null && line.role() != SpaceRole.MEMBER)
                         .toList();
-        if (raised.isEmpty() || isWrittenForTheApi(list, column, raised)) {
+        if (elevated.isEmpty() || isWrittenForTheApi(list, column, elevated)) {
             return Optional.empty();
         }
-        ListLine first = raised.getFirst();
-        return Optional.of(Questions.roles(first, first.row().cell(column), raised.size()));
+        ListLine first = elevated.getFirst();
+        return Optional.of(Questions.roles(first, first.row().cell(column), elevated.size()));
     }
 
     /** Whether the CSV follows the API documentation, which counts as confirming its roles. */
-    private static boolean isWrittenForTheApi(PeopleList list, int column, List<ListLine> raised) {
+    private static boolean isWrittenForTheApi(PeopleList list, int column, List<ListLine> elevated) {
         if (list.file().format() != ListFormat.CSV || !isDocumented(list.columns().get(column))) {
             return false;
         }
         boolean isExact = true;
         boolean inEnglish = true;
         boolean inLowerCase = true;
-        for (ListLine line : raised) {
+        for (ListLine line : elevated) {
             String cell = line.row().cell(column);
             isExact &= cell.equals(String.valueOf(line.role()));
             inEnglish &= cell.equalsIgnoreCase(String.valueOf(line.role()));
             inLowerCase &= Character.isLowerCase(cell.charAt(0));
         }
-        long owners = raised.stream().filter(line -> line.role() == SpaceRole.OWNER).count();
+        long owners = elevated.stream().filter(line -> line.role() == SpaceRole.OWNER).count();
         boolean allOwners = owners > 1 && owners == list.lines().size();
         boolean isOfApi = list.columns().stream().allMatch(RoleConfirmation::isDocumented);
         return isExact || (!allOwners && inEnglish && (inLowerCase || isOfApi));

@@ -69,7 +69,7 @@ final class RowReader {
                             && list.file().separator() == ','
                             && list.columns().get(column).header().isEmpty()
                             && !list.columns().get(weight).header().isEmpty()
-                            && NumberCell.isOne(row.cell(column));
+                            && NumberCell.isNumber(row.cell(column));
             if (!row.cell(column).isEmpty() && (column >= width || continuesWeight)) {
                 String message = "must not have %s in column %d, which has no name";
                 String quoted = Cells.quote(row.cell(column));

@@ -81,7 +81,7 @@ final class RowSelection {
         for (Row row : body) {
             boolean mayBePerson = hasBegun && row.count() > 1 && !row.has(Hint.TOTAL::isIn);
             hasBegun |= people.namesPerson(row);
-            if (isUsed(row) && (people.counts(row) || mayBePerson)) {
+            if (isUsed(row) && (people.isDataRow(row) || mayBePerson)) {
                 rows.add(row);
             }
         }

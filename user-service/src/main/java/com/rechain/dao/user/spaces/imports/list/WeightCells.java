@@ -62,7 +62,7 @@ final class WeightCells {
             mark = list.options().guess() ? best : null;
             String place = list.file().format().place(doubtful.number());
             Question asked = Questions.decimalMark(place, doubtful.cell(column), number(doubtful));
-            list.ask(asked.choosing(best, mark));
+            list.ask(asked.withAnswers(best, mark));
             if (mark == null) {
                 return false;
             }
@@ -81,7 +81,7 @@ final class WeightCells {
                 computed.numbers().get(column) && rows.stream().noneMatch(this::roundsToZero);
         boolean taken = best && list.options().guess();
         String place = list.file().format().place(computed.number());
-        list.ask(Questions.rounded(place, exact, rounded(computed, exact)).choosing(best, taken));
+        list.ask(Questions.rounded(place, exact, rounded(computed, exact)).withAnswers(best, taken));
         return taken;
     }
 

@@ -92,7 +92,7 @@ final class JsonWeights {
     }
 
     private static void add(JsonImportParser lines, String place, Item item) {
-        if (names(item) != 1) {
+        if (identifierCount(item) != 1) {
             lines.refuse(place, "name", "must have exactly one of userId, handle and email");
         } else if (item.userId() != null) {
             lines.add(place, PersonReference.Kind.USER_ID, item.userId(), item.weight());
@@ -103,7 +103,7 @@ final class JsonWeights {
         }
     }
 
-    private static int names(Item item) {
+    private static int identifierCount(Item item) {
         return (item.userId() == null ? 0 : 1)
                 + (item.handle() == null ? 0 : 1)
                 + (item.email() == null ? 0 : 1);

@@ -48,9 +48,9 @@ final class WeightChecks {
             Assignment assignment = new Assignment(i, member, lines.get(i).weight());
             if (!seen.add(member.accountId())) {
                 mistakes.add(i, "unique", "must not name the same member as an earlier line");
-            } else if (assignment.changes() && !mayWeigh(editor, member)) {
+            } else if (assignment.changes() && !maySetWeight(editor, member)) {
                 mistakes.add(i, "role", "must not name a member whose weight you may not set");
-            } else if (assignment.changes() && isUnproved(named, member)) {
+            } else if (assignment.changes() && isUnconfirmedEmail(named, member)) {
                 mistakes.add(i, "confirmed", unconfirmed(named));
             } else {
                 valid.add(assignment);
@@ -59,14 +59,14 @@ final class WeightChecks {
         return valid;
     }
 
-    static boolean mayWeigh(Editor editor, Found member) {
+    static boolean maySetWeight(Editor editor, Found member) {
         return editor.role().mayChange(member.role(), member.role())
                 && (editor.role() == SpaceRole.OWNER
                         || !member.accountId().equals(editor.accountId()));
     }
 
     /** An unconfirmed email proves nothing: anyone can register with another's address. */
-    private static boolean isUnproved(PersonReference named, Found member) {
+    private static boolean isUnconfirmedEmail(PersonReference named, Found member) {
         return named.kind() == PersonReference.Kind.EMAIL && !member.confirmed();
     }
 

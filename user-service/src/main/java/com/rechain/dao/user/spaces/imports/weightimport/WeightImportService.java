@@ -79,9 +79,9 @@ public class WeightImportService {
 
     /** Imports the lines of a JSON request. */
     @Transactional
-    ImportView run(SpaceKey key, Editor reader, List<WeightLine> lines) {
-        Instant effectiveAt = ledger.lockExisting(reader.space().id());
-        Editor editor = spaces.requireAgain(key, reader);
+    ImportView run(SpaceKey key, Editor uploader, List<WeightLine> lines) {
+        Instant effectiveAt = ledger.lockExisting(uploader.space().id());
+        Editor editor = spaces.requireAgain(key, uploader);
         LineErrors errors = new LineErrors();
         List<Assignment> valid =
                 WeightChecks.check(
@@ -99,8 +99,8 @@ public class WeightImportService {
     public record Weighed(String name, Weight weight, boolean mayBeSet) {}
 
     /** Finds the members among the people. Their weights are scaled up by the extra decimals. */
-    public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int more) {
-        return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), more)
+    public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int extraDecimals) {
+        return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), extraDecimals)
                 .values()
                 .stream()
                 .collect(
@@ -110,7 +110,7 @@ public class WeightImportService {
                                         new Weighed(
                                                 one.name(),
                                                 one.weight(),
-                                                WeightChecks.mayWeigh(editor, one))));
+                                                WeightChecks.maySetWeight(editor, one))));
     }
 
     /** Sets the weights of members, as an import does. */
@@ -138,9 +138,9 @@ public class WeightImportService {
 
     /** Imports an uploaded list. */
     @Transactional
-    ImportView run(SpaceKey key, Editor reader, PeopleList list) {
-        Instant effectiveAt = ledger.lockExisting(reader.space().id());
-        Editor editor = spaces.requireAgain(key, reader);
+    ImportView run(SpaceKey key, Editor uploader, PeopleList list) {
+        Instant effectiveAt = ledger.lockExisting(uploader.space().id());
+        Editor editor = spaces.requireAgain(key, uploader);
         List<Assignment> valid = check(editor, list);
         list.requireUsable();
         return write(editor, effectiveAt, valid, list.reasons(), list.doubts());
@@ -203,19 +203,19 @@ public class WeightImportService {
     private List<Assignment> check(Editor editor, PeopleList list) {
         List<ListLine> read = list.lines();
         List<WeightLine> lines = lines(list, editor.space());
-        int more = list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
+        int extraDecimals = list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
         return WeightChecks.check(
                 lines,
-                members(editor, lines, more),
+                members(editor, lines, extraDecimals),
                 editor,
                 (i, rule, message) -> list.refuse(read.get(i), rule, message));
     }
 
     /** Finds the members that the lines name, with weights scaled up by the extra decimals. */
-    private Map<PersonReference, Found> members(Editor editor, List<WeightLine> lines, int more) {
+    private Map<PersonReference, Found> members(Editor editor, List<WeightLine> lines, int extraDecimals) {
         Map<PersonReference, Found> members =
                 primary.call(c -> RosterLookup.find(c, editor.space().id(), lines));
-        BigInteger factor = BigInteger.TEN.pow(more);
+        BigInteger factor = BigInteger.TEN.pow(extraDecimals);
         members.replaceAll((_, one) ->
                 new Found(
                         one.accountId(),

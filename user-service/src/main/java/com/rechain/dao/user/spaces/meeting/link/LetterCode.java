@@ -30,7 +30,7 @@ record LetterCode(String symbols) {
     static Optional<LetterCode> parse(String typed) {
         String plain = Normalizer.normalize(typed, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
         String symbols =
-                text(plain.codePoints().filter(Character::isLetterOrDigit).map(LetterCode::meant));
+                text(plain.codePoints().filter(Character::isLetterOrDigit).map(LetterCode::normalizeSymbol));
         return FORM.matcher(symbols).matches()
                 ? Optional.of(new LetterCode(symbols))
                 : Optional.empty();
@@ -45,7 +45,7 @@ record LetterCode(String symbols) {
         return Digests.sha256().digest(symbols.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static int meant(int typed) {
+    private static int normalizeSymbol(int typed) {
         return switch (typed) {
             case 'O' -> '0';
             case 'I', 'L' -> '1';

@@ -99,7 +99,7 @@ public class LetterCodes {
         if (members.isEmpty()) {
             return new LetterCodesView(List.of());
         }
-        Set<UUID> again = endOld(meeting.id(), Set.copyOf(members), reprint, now);
+        Set<UUID> reprinted = revokeOldCodes(meeting.id(), Set.copyOf(members), reprint, now);
         Map<Key, LetterCode> codes = new LinkedHashMap<>();
         members.forEach(
                 id -> codes.put(new Key(meeting.id(), id, Ids.next()), LetterCode.random()));
@@ -120,7 +120,7 @@ public class LetterCodes {
                                         ChangeKind.LETTER_CODE,
                                         id,
                                         null,
-                                        again.contains(id) ? "REPRINTED" : "PRINTED"))
+                                        reprinted.contains(id) ? "REPRINTED" : "PRINTED"))
                         .toList());
         return new LetterCodesView(
                 codes.entrySet().stream()
@@ -131,7 +131,7 @@ public class LetterCodes {
     }
 
     /** Revokes the codes of these members, and returns the members who had one. */
-    private Set<UUID> endOld(UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
+    private Set<UUID> revokeOldCodes(UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
         List<Key> old =
                 primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()
                         .map(StoredCode::key)

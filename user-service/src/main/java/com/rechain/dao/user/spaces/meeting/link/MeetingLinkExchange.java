@@ -133,7 +133,7 @@ class MeetingLinkExchange {
                         meeting.spaceId(), meeting.id(), holder.byLetter(), over.isPresent());
         Key key = new Key(meeting.id(), holder.id(), link.linkId());
         if (!grant.readOnly() && !primary.call(c -> MeetingLinkRows.isUsed(c, key))) {
-            noteUse(key, grant, now);
+            recordFirstUse(key, grant, now);
         }
         return new ExchangeOutcome.Granted(
                 new MeetingAccessView(
@@ -153,8 +153,8 @@ class MeetingLinkExchange {
 
     /** Not private, so that the transaction interceptor applies. */
     @Transactional
-    void noteUse(Key key, MeetingGrant grant, Instant now) {
-        if (primary.call(c -> MeetingLinkRows.use(c, key, grant.byLetter(), now))) {
+    void recordFirstUse(Key key, MeetingGrant grant, Instant now) {
+        if (primary.call(c -> MeetingLinkRows.markUsed(c, key, grant.byLetter(), now))) {
             outbox.append(
                     LinkUsed.TYPE,
                     key.accountId(),

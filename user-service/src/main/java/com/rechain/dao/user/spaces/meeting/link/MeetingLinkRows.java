@@ -68,7 +68,7 @@ final class MeetingLinkRows {
     }
 
     /** Records the use of a link. Returns true only for its first use. */
-    static boolean use(Connection connection, Key key, boolean byLetter, Instant now)
+    static boolean markUsed(Connection connection, Key key, boolean byLetter, Instant now)
             throws SQLException {
         Sql change =
                 byLetter

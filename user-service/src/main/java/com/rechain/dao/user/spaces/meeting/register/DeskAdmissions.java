@@ -109,7 +109,7 @@ class DeskAdmissions {
         if (!invitations.acceptFor(invitation, accountId)) {
             throw closed();
         }
-        members.note(
+        members.logStep(
                 invitation.spaceId(), accountId, AddresslessMembers.Step.FROM_INVITATION, by, now);
         SpaceRole role = invitation.offer().role();
         return roster.admit(

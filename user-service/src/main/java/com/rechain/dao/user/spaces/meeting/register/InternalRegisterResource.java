@@ -46,7 +46,7 @@ public class InternalRegisterResource {
     @Operation(hidden = true)
     public Response page(
             @PathParam("spaceId") UUID spaceId, @QueryParam("after") @Nullable UUID after) {
-        return Response.ok(register.after(spaceId, after == null ? Ids.BEFORE_ALL : after)).build();
+        return Response.ok(register.pageAfter(spaceId, after == null ? Ids.BEFORE_ALL : after)).build();
     }
 
     @POST
@@ -63,6 +63,6 @@ public class InternalRegisterResource {
             @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId) {
         meetings.meeting(spaceId, meetingId)
                 .filter(meeting -> !meeting.isRehearsal())
-                .ifPresent(invitations::outlast);
+                .ifPresent(invitations::extendPastMeeting);
     }
 }

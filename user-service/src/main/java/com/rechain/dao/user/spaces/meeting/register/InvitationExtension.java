@@ -24,14 +24,14 @@ class InvitationExtension {
     /** A meeting may last longer than planned, and its votes may be entered afterwards. */
     private static final Duration AFTER_THE_END = Duration.ofDays(14);
 
-    private static final String LATER_ONES =
+    private static final String EXTEND_FUTURE_INVITATIONS =
             "UPDATE roster SET invitations_until = ? WHERE space_id = ? AND (invitations_until IS NULL OR invitations_until < ?)";
     private static final String DUE =
             "SELECT i.id FROM invitation i WHERE i.space_id = ? AND (i.state = 'PENDING' OR %s) AND i.kind <> 'LINK' AND i.expires_at > ? AND i.expires_at < ?"
                     .formatted(KeptMemberships.IS_KEEPING);
-    private static final String LINKS =
+    private static final String EXTEND_LINKS =
             "UPDATE mail_link SET expires_at = ? WHERE used_at IS NULL AND revoked_at IS NULL AND subject_id IN ";
-    private static final String INVITATIONS = "UPDATE invitation SET expires_at = ? WHERE id IN ";
+    private static final String EXTEND_INVITATIONS = "UPDATE invitation SET expires_at = ? WHERE id IN ";
 
     private final WeightLedger ledger;
     private final Primary primary;
@@ -42,15 +42,15 @@ class InvitationExtension {
     }
 
     @Transactional
-    void outlast(Meeting meeting) {
+    void extendPastMeeting(Meeting meeting) {
         Instant now = ledger.lockExisting(meeting.spaceId());
         Instant until =
                 Collections.max(List.of(meeting.details().endsAt(), now)).plus(AFTER_THE_END);
-        primary.call(Sql.of(LATER_ONES).with(until, meeting.spaceId(), until)::update);
+        primary.call(Sql.of(EXTEND_FUTURE_INVITATIONS).with(until, meeting.spaceId(), until)::update);
         primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(ids -> {
-                    for (String update : List.of(LINKS, INVITATIONS)) {
+                    for (String update : List.of(EXTEND_LINKS, EXTEND_INVITATIONS)) {
                         primary.call(
                                 Sql.of(update).with(until).add(Sql.marks(ids.size()), ids.toArray())
                                         ::update);

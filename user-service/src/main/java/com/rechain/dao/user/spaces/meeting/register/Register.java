@@ -53,7 +53,7 @@ class Register {
             int weightDecimals,
             @Nullable String weightUnit) {}
 
-    Part after(UUID spaceId, UUID after) {
+    Part pageAfter(UUID spaceId, UUID after) {
         Sql select =
                 Sql.of(MEMBERS)
                         .with(spaceId)

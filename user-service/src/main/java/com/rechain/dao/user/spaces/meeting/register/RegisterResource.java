@@ -93,7 +93,7 @@ public class RegisterResource {
             @PathParam("meetingId") UUID meetingId,
             @QueryParam("cursor") @Nullable String cursor) {
         Meeting meeting = guard.forOfficer(idOrSlug, meetingId);
-        Register.Part part = register.after(meeting.spaceId(), Cursor.after(cursor));
+        Register.Part part = register.pageAfter(meeting.spaceId(), Cursor.after(cursor));
         Map<UUID, MemberDetails> kept =
                 details.of(
                         meeting.spaceId(),

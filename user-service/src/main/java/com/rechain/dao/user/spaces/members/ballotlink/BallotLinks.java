@@ -21,10 +21,10 @@ import java.util.UUID;
 @ApplicationScoped
 public class BallotLinks {
     /** Longer than any vote. If a link row has less time left, a new one is created. */
-    private static final Duration NEEDED = Duration.ofDays(400);
+    private static final Duration MIN_REMAINING_LIFETIME = Duration.ofDays(400);
 
     /** How long the row behind a link lasts. */
-    public static final Duration LIFETIME = NEEDED.multipliedBy(2);
+    public static final Duration LIFETIME = MIN_REMAINING_LIFETIME.multipliedBy(2);
 
     private final BallotLinkRows rows;
     private final LinkTokens tokens;
@@ -53,7 +53,7 @@ public class BallotLinks {
         Instant now = clock.instant();
         Map<UUID, String> paths = new HashMap<>();
         List<Recipient> added = new ArrayList<>();
-        for (Recipient one : rows.recipients(spaceId, accountIds, now.plus(NEEDED), isAllowed)) {
+        for (Recipient one : rows.recipients(spaceId, accountIds, now.plus(MIN_REMAINING_LIFETIME), isAllowed)) {
             UUID linkId = one.linkId();
             if (linkId == null) {
                 linkId = Ids.next();

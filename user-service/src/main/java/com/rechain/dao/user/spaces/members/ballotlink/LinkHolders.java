@@ -67,7 +67,7 @@ public class LinkHolders {
         SpaceView space = spaces.find(new SpaceKey.ById(holder.spaceId())).orElseThrow();
         // Addressless members cannot sign in, so their links work regardless of settings.
         return holder.isAddressless()
-                        || (space.ballotLinks() && !factors.of(holder.id()).areAsked())
+                        || (space.ballotLinks() && !factors.of(holder.id()).areRequired())
                 ? new Valid(linkId, holder, space)
                 : new ExchangeOutcome.SignInNeeded();
     }

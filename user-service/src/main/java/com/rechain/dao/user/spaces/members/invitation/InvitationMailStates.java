@@ -47,7 +47,7 @@ public class InvitationMailStates {
     }
 
     /** Records that an invited account has no confirmed email address. */
-    void noAddress(Invitation invitation) {
+    void markNoAddress(Invitation invitation) {
         store(MailProblem.NO_ADDRESS.name(), invitation.sentAt(), List.of(invitation.id()));
     }
 

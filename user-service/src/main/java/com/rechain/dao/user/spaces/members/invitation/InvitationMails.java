@@ -64,7 +64,7 @@ public class InvitationMails implements InvitationResender {
                     .formatted(KeptMemberships.IS_KEEPING);
 
     /** The lifetime of a link that is requested to claim a reserved membership. */
-    private static final Duration ASKED_FOR = Duration.ofDays(7);
+    private static final Duration REQUESTED_LINK_LIFETIME = Duration.ofDays(7);
 
     private final MailLinks links;
     private final Contacts contacts;
@@ -88,12 +88,12 @@ public class InvitationMails implements InvitationResender {
     /** Whether {@code more} mails can go out for a space today. */
     @Transactional(TxType.MANDATORY)
     public boolean allows(UUID spaceId, int more) {
-        return left(spaceId) >= more;
+        return remainingToday(spaceId) >= more;
     }
 
     /** How many more mails can go out for a space today. */
     @Transactional(TxType.MANDATORY)
-    public int left(UUID spaceId) {
+    public int remainingToday(UUID spaceId) {
         Instant yesterday = clock.instant().minus(Duration.ofDays(1));
         int sent =
                 primary.call(c ->
@@ -108,10 +108,10 @@ public class InvitationMails implements InvitationResender {
      * Creates the accept link for the mail to an invited account.
      * @return the link's id; empty if the account has no confirmed email address
      */
-    Optional<UUID> link(Invitation invitation, UUID accountId) {
+    Optional<UUID> createLink(Invitation invitation, UUID accountId) {
         Optional<String> confirmed = contacts.address(accountId);
         if (confirmed.isEmpty()) {
-            states.noAddress(invitation);
+            states.markNoAddress(invitation);
         }
         return confirmed
                 .map(address ->
@@ -148,7 +148,7 @@ public class InvitationMails implements InvitationResender {
                                                 InvitationRows.invitation(row))))
                 .ifPresentOrElse(
                         found -> {
-                            Facts facts = asked(found.getValue(), address);
+                            Facts facts = factsForRequestedMail(found.getValue(), address);
                             links.mailAgain(found.getKey(), facts.locale(), facts.words());
                         },
                         () -> offerKeptMembership(address));
@@ -159,19 +159,19 @@ public class InvitationMails implements InvitationResender {
         Sql keeping = Sql.of(KEEPING).with(address.mailbox(), address.key());
         primary.call(c -> keeping.first(c, InvitationRows::invitation))
                 .ifPresent(invitation -> {
-                    Facts facts = asked(invitation, address);
+                    Facts facts = factsForRequestedMail(invitation, address);
                     String to = ((Invitee.Address) invitation.invitee()).text();
                     links.offer(
                             LinkKind.ACCEPT_INVITATION,
                             to,
                             invitation.id(),
-                            ASKED_FOR,
+                            REQUESTED_LINK_LIFETIME,
                             facts.locale(),
                             facts.words());
                 });
     }
 
-    private Facts asked(Invitation invitation, EmailAddress address) {
+    private Facts factsForRequestedMail(Invitation invitation, EmailAddress address) {
         Facts facts = facts(invitation, address.text());
         Map<String, String> words = new HashMap<>(facts.words());
         // A mail that the recipient requested is sent even if they have unsubscribed.

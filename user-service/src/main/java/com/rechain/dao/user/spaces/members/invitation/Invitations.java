@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class Invitations implements AccountClosingStep {
     /** How long an invitation is valid by default. */
-    public static final Duration USUAL_TIME = Duration.ofDays(30);
+    public static final Duration DEFAULT_LIFETIME = Duration.ofDays(30);
 
     private static final int BATCH = 1_000;
     private static final String KEPT_UNTIL =
@@ -100,7 +100,7 @@ public class Invitations implements AccountClosingStep {
                         null);
         primary.call(c -> InvitationRows.insert(c, invitation));
         if (waiting != null) {
-            details.pass(List.of(waiting.id()), invitation.id());
+            details.moveTo(List.of(waiting.id()), invitation.id());
         }
         announce(invitation);
         return invitation;
@@ -114,7 +114,7 @@ public class Invitations implements AccountClosingStep {
     @Transactional(TxType.MANDATORY)
     public InvitationView resend(Invitation invitation) {
         renew(invitation);
-        limits.requireFewInvitations(invitation.spaceId());
+        limits.requireWithinInvitationLimit(invitation.spaceId());
         return view(invitation.id());
     }
 
@@ -140,7 +140,7 @@ public class Invitations implements AccountClosingStep {
                             MemberInvited.TYPE,
                             invitation.spaceId(),
                             MemberInvited.of(
-                                    invitation, id, mails.link(invitation, id).orElse(null)));
+                                    invitation, id, mails.createLink(invitation, id).orElse(null)));
             case Invitee.Address(String address, _) -> mails.send(invitation, address);
             case Invitee.LinkHolder _ -> {}
         }
@@ -164,7 +164,7 @@ public class Invitations implements AccountClosingStep {
     public void keepFor(
             UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
         Invitation sent =
-                replace(null, spaceId, to, offer, outlastingMeetings(spaceId, USUAL_TIME), inviter);
+                replace(null, spaceId, to, offer, outlastingMeetings(spaceId, DEFAULT_LIFETIME), inviter);
         // Close it at its creation time, so no electorate counts it beside the member.
         primary.call(c ->
                 InvitationRows.close(
@@ -176,7 +176,7 @@ public class Invitations implements AccountClosingStep {
                 primary.call(
                         c -> InvitationRows.close(c, invitation.id(), state, by, clock.instant()));
         if (wasOpen && state == InvitationState.ACCEPTED) {
-            details.pass(List.of(invitation.id()), by);
+            details.moveTo(List.of(invitation.id()), by);
         }
         return wasOpen;
     }
@@ -190,7 +190,7 @@ public class Invitations implements AccountClosingStep {
             primary.call(c -> InvitationRows.end(c, batch, ending, clock.instant()));
             UUID member = ending.answeredBy();
             if (member != null && ending.state() == InvitationState.ACCEPTED) {
-                details.pass(batch, member);
+                details.moveTo(batch, member);
             }
         }
     }

@@ -62,7 +62,7 @@ class MemberAdditions {
                                 spaceId,
                                 new Invitee.Account(accountId),
                                 new Offer(role, weight, ""),
-                                Invitations.USUAL_TIME,
+                                Invitations.DEFAULT_LIFETIME,
                                 reason.by())
                         .invitation());
     }

@@ -81,7 +81,7 @@ class SpaceOverviews {
         this.json = json;
         slugs =
                 caches.create(
-                        kept(
+                        withCachePolicy(
                                 CacheSpec.<String, UUID>named("space-slugs")
                                         .keyedBy("a slug", slug -> slug)
                                         .holding("the id of its space", BYTES)
@@ -89,7 +89,7 @@ class SpaceOverviews {
                                         .loadedBy(reads::idOf)));
         spaces =
                 caches.create(
-                        kept(
+                        withCachePolicy(
                                 CacheSpec.<UUID, Shared>named("space-overviews")
                                         .keyedBy("a space's id", UUID::fromString)
                                         .holding(
@@ -99,7 +99,7 @@ class SpaceOverviews {
                                         .loadedBy(this::load)));
         members =
                 caches.create(
-                        kept(
+                        withCachePolicy(
                                 CacheSpec.<MemberKey, OwnMembership>named("own-memberships")
                                         .keyedBy("a space's id and a user's id", MemberKey::parse)
                                         .holding("the member's role and weight", BYTES)
@@ -111,7 +111,7 @@ class SpaceOverviews {
                                                         required))));
     }
 
-    private static <K, V> CacheSpec<K, V> kept(CacheSpec.Builder<K, V> cache) {
+    private static <K, V> CacheSpec<K, V> withCachePolicy(CacheSpec.Builder<K, V> cache) {
         return cache.living(TTL)
                 .absentFor(Duration.ofSeconds(2))
                 .keptUnderLease()
@@ -147,7 +147,7 @@ class SpaceOverviews {
     }
 
     private Optional<OwnMembership> membership(UUID spaceId, UUID accountId, long required) {
-        if (changes.areKnown()) {
+        if (changes.isCacheUsable()) {
             return members.get(new MemberKey(spaceId, accountId), required).find();
         }
         return reads.currentMembership(spaceId, accountId);

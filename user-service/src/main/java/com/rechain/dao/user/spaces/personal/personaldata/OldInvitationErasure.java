@@ -17,9 +17,9 @@ import java.time.Instant;
  */
 @ApplicationScoped
 class OldInvitationErasure {
-    private static final Duration KEPT = Duration.ofDays(90);
+    private static final Duration RETENTION = Duration.ofDays(90);
     // Each run scans only this window of expiry dates; older invitations are skipped.
-    private static final Duration LOOKED_AT = Duration.ofDays(30);
+    private static final Duration SCAN_WINDOW = Duration.ofDays(30);
     private static final String FORGET =
             """
             UPDATE invitation i SET address = '', mailbox = '', invitee_name = NULL
@@ -48,18 +48,18 @@ class OldInvitationErasure {
     /** Erases the personal data of invitations that expired 90 days ago, used or not. */
     @Scheduled(every = "6h", delayed = "25m")
     void forget() {
-        Instant until = clock.instant().minus(KEPT);
+        Instant until = clock.instant().minus(RETENTION);
         // Work in batches, so that locks are held only briefly.
         work.drain(() -> forget(until) + forgetDetails(until) > 0);
     }
 
     private int forget(Instant until) {
         return primary.call(connection ->
-                Sql.of(FORGET).with(until.minus(LOOKED_AT), until).update(connection));
+                Sql.of(FORGET).with(until.minus(SCAN_WINDOW), until).update(connection));
     }
 
     private int forgetDetails(Instant until) {
         return details.forget(
-                primary.call(Sql.of(WITH_DETAILS).with(until.minus(LOOKED_AT), until)::ids));
+                primary.call(Sql.of(WITH_DETAILS).with(until.minus(SCAN_WINDOW), until)::ids));
     }
 }

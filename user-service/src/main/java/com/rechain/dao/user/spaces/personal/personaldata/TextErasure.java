@@ -16,9 +16,9 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class TextErasure implements AccountClosingStep {
-    private static final String MESSAGES =
+    private static final String ERASE_MESSAGES =
             "UPDATE invitation SET message = '' WHERE invited_by = ? AND message <> ''";
-    private static final String REASONS = "UPDATE removal SET reason = '' WHERE account_id = ?";
+    private static final String ERASE_REASONS = "UPDATE removal SET reason = '' WHERE account_id = ?";
     private static final String RESPONSES =
             "SELECT scope_id, caller_id, request_key FROM idempotency_key WHERE caller_id = ?";
     // A registration has no caller id, so its response is found by its location.
@@ -41,8 +41,8 @@ class TextErasure implements AccountClosingStep {
     }
 
     private static int forget(Connection connection, UUID accountId) throws SQLException {
-        Sql.of(MESSAGES).with(accountId).update(connection);
-        Sql.of(REASONS).with(accountId).update(connection);
+        Sql.of(ERASE_MESSAGES).with(accountId).update(connection);
+        Sql.of(ERASE_REASONS).with(accountId).update(connection);
         deleteResponses(connection, Sql.of(RESPONSES).with(accountId));
         return deleteResponses(
                 connection,

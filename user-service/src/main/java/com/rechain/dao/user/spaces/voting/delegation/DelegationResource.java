@@ -115,11 +115,11 @@ public class DelegationResource {
                                     .with(
                                             "Delegates must be members of the space. delegateIds lists those who are not.")
                                     .and("delegateIds", notMembers));
-            case TooManyScopes(int most) ->
+            case TooManyScopes(int max) ->
                     problem(
                             UserProblem.TOO_MANY_DELEGATIONS.with(
                                     "You can have delegations for at most "
-                                            + most
+                                            + max
                                             + " scopes: the space, topics and proposals. End one first."));
         };
     }

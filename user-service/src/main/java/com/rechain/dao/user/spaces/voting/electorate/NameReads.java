@@ -30,7 +30,7 @@ class NameReads {
             """;
 
     /** Strips emails from names: imported lists often have them in the name column. */
-    private static final Pattern ADDRESS = Pattern.compile("\\S+@\\S+\\.\\S+");
+    private static final Pattern EMAIL_ADDRESS = Pattern.compile("\\S+@\\S+\\.\\S+");
 
     private final ReplicaReads reads;
 
@@ -52,7 +52,7 @@ class NameReads {
 
     private static Name read(ResultSet row) throws SQLException {
         String name = Objects.requireNonNullElse(row.getString(2), "");
-        String withoutEmail = ADDRESS.matcher(name).replaceAll("").strip();
+        String withoutEmail = EMAIL_ADDRESS.matcher(name).replaceAll("").strip();
         return new Name(Columns.id(row, 1), WalletNames.label(withoutEmail, row.getString(3)));
     }
 }

@@ -24,7 +24,7 @@ class HallTest {
 
     @Test
     void fiveHundredPeopleCanAskForFourMailsAndMistypeFourCodesEach() {
-        assertThat(allowed(i -> mails.delay(person(i / 4), HALL))).isEqualTo(2_000);
+        assertThat(allowed(i -> mails.countMail(person(i / 4), HALL))).isEqualTo(2_000);
         assertThat(allowed(i -> logins.attemptCode(person(i / 4), HALL).delay())).isEqualTo(2_000);
         assertThat(logins.attempt(person(0), HALL).delay()).isEmpty();
     }
@@ -47,7 +47,7 @@ class HallTest {
     @ValueSource(strings = {"2001:db8:1:2::%d", "192.0.2.1:%d"})
     void anotherAddressOfTheNetworkOrAnotherPortIsTheSameClient(String form) {
         assertThat(allowed(i -> logins.attempt(person(0), at(form, i)).delay())).isEqualTo(10);
-        assertThat(allowed(i -> mails.delay(person(0), at(form, i)))).isEqualTo(5);
+        assertThat(allowed(i -> mails.countMail(person(0), at(form, i)))).isEqualTo(5);
     }
 
     @Test
@@ -56,7 +56,7 @@ class HallTest {
                 TestSettings.of(LoginConfig.class, Map.of("dao.login.per-client", "2050"));
         MailThrottle more = new MailThrottle(withoutRedis(), raised);
 
-        assertThat(allowed(i -> more.delay(person(i), HALL))).isEqualTo(2_050);
+        assertThat(allowed(i -> more.countMail(person(i), HALL))).isEqualTo(2_050);
     }
 
     private static long allowed(IntFunction<Optional<Duration>> delayOfTry) {

@@ -63,7 +63,7 @@ class UnconfirmedDeletesIT {
 
             backing.redis().pause();
             try {
-                right.forEach(throttle::succeeded);
+                right.forEach(throttle::recordSuccess);
             } finally {
                 backing.redis().resume();
             }

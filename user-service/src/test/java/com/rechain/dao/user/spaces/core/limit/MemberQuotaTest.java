@@ -17,7 +17,7 @@ class MemberQuotaTest {
     void aShareOfTheFreePlacesIsGivenAway() {
         assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
 
-        places.counted(SPACE, 5_000, 4_800, NOW);
+        places.reserveShare(SPACE, 5_000, 4_800, NOW);
 
         assertThat(places.take(SPACE, 5_000, NOW)).isTrue();
         assertThat(places.take(SPACE, 5_000, NOW)).isTrue();
@@ -26,24 +26,24 @@ class MemberQuotaTest {
 
     @Test
     void nearTheLimitTheMembersAreCountedEachTime() {
-        places.counted(SPACE, 5_000, 4_901, NOW);
+        places.reserveShare(SPACE, 5_000, 4_901, NOW);
 
         assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
     }
 
     @Test
     void smallSpacesAreCountedEachTime() {
-        places.counted(SPACE, 5_000, 999, NOW);
+        places.reserveShare(SPACE, 5_000, 999, NOW);
 
         assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
     }
 
     @Test
     void aShareEndsAfterAMinuteAndWithItsLimit() {
-        places.counted(SPACE, 5_000, 1_000, NOW);
+        places.reserveShare(SPACE, 5_000, 1_000, NOW);
         assertThat(places.take(SPACE, 5_000, NOW.plusSeconds(60))).isFalse();
 
-        places.counted(SPACE, 5_000, 1_000, NOW);
+        places.reserveShare(SPACE, 5_000, 1_000, NOW);
         assertThat(places.take(SPACE, 1_000, NOW)).isFalse();
     }
 }

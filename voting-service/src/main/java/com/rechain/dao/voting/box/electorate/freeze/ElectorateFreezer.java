@@ -40,9 +40,9 @@ public class ElectorateFreezer {
     private final Primary primary;
     private final PerKind<WeightSource> sources;
     private final Boxes boxes;
-    private final ElectorateWriter.Context writing;
+    private final ElectorateWriter.Context writerContext;
     private final ElectorateConfig config;
-    private final ExponentialBackoff pause;
+    private final ExponentialBackoff backoff;
     private final MeterRegistry metrics;
     private final Clock clock;
     private final Invalidations invalidations;
@@ -62,9 +62,9 @@ public class ElectorateFreezer {
         this.primary = primary;
         this.sources = new PerKind<>(sources, members);
         this.boxes = boxes;
-        this.writing = new ElectorateWriter.Context(primary, outbox, elections, config, clock);
+        this.writerContext = new ElectorateWriter.Context(primary, outbox, elections, config, clock);
         this.config = config;
-        this.pause = new ExponentialBackoff(config.firstPause(), config.longestPause());
+        this.backoff = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;
         this.clock = clock;
         // Register the counter at zero, or an alert on its increase would miss the first count.
@@ -76,11 +76,11 @@ public class ElectorateFreezer {
         List<Lease> due =
                 primary.call(connection -> LeaseRows.due(connection, lane, clock.instant()));
         for (Lease lease : due) {
-            if (take(lease)) {
+            if (takeLease(lease)) {
                 attempt(lease);
             }
         }
-        return due.size() == LeaseRows.AT_ONCE;
+        return due.size() == LeaseRows.BATCH_SIZE;
     }
 
     /** Tries to freeze the electorate of a new box, unless that has been tried before. */
@@ -94,13 +94,13 @@ public class ElectorateFreezer {
                         box.startsAt(),
                         1,
                         published.weightDecimals());
-        if (take(lease)) {
+        if (takeLease(lease)) {
             boxes.keep(box);
             attempt(lease);
         }
     }
 
-    private boolean take(Lease lease) {
+    private boolean takeLease(Lease lease) {
         Instant now = clock.instant();
         return primary.call(
                 connection -> LeaseRows.take(connection, lease, now, now.plus(config.lease())));
@@ -119,13 +119,13 @@ public class ElectorateFreezer {
             count("lost");
         } catch (RuntimeException e) {
             logFailure(lease, e);
-            giveBack(lease, pause.after(lease.attempts()), null);
+            releaseLease(lease, backoff.after(lease.attempts()), null);
         }
     }
 
     private void freeze(Lease lease, Box box, WeightSource weights) {
         try {
-            new ElectorateWriter(lease, box, writing)
+            new ElectorateWriter(lease, box, writerContext)
                     .freeze(weights)
                     .ifPresentOrElse(
                             failure -> cancel(lease, box, failure),
@@ -137,27 +137,27 @@ public class ElectorateFreezer {
                 case Recovery.Cancel(Failure failure) -> cancel(lease, box, failure);
                 case Recovery.Wait(Duration delay, WaitingFor reason) -> {
                     count("waiting");
-                    giveBack(lease, delay, reason);
+                    releaseLease(lease, delay, reason);
                 }
                 case Recovery.Retry(Duration delay, WaitingFor reason) -> {
                     logFailure(lease, e);
-                    giveBack(lease, delay, reason);
+                    releaseLease(lease, delay, reason);
                 }
             }
         }
     }
 
     private void cancel(Lease lease, Box box, Failure failure) {
-        new ElectorateWriter(lease, box, writing).cancel(failure);
+        new ElectorateWriter(lease, box, writerContext).cancel(failure);
         LOG.warnf(
                 "The vote on proposal %s is canceled before it opens: %s",
                 box.proposalId(), failure);
         announceChange(box, "canceled");
     }
 
-    private void giveBack(Lease lease, Duration wait, @Nullable WaitingFor reason) {
+    private void releaseLease(Lease lease, Duration wait, @Nullable WaitingFor reason) {
         Instant next = clock.instant().plus(wait);
-        primary.call(connection -> LeaseRows.giveBack(connection, lease, next, reason));
+        primary.call(connection -> LeaseRows.release(connection, lease, next, reason));
     }
 
     private Box box(Lease lease) {

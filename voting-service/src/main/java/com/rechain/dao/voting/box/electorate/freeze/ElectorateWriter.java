@@ -74,12 +74,12 @@ final class ElectorateWriter implements ElectorateSink {
         source.copyTo(this);
         boolean listed = listVotersIfFew();
         source.invitees().forEach(totals::add);
-        writes.inChunks(
+        writes.writeInChunks(
                 source.invitees(),
                 (connection, chunk) -> FrozenInviteeRows.insert(connection, proposalId, chunk));
         boolean secret = box.rules().isSecret();
-        Optional<Failure> failure = secret ? whyNotSecret() : Optional.empty();
-        return failure.or(() -> finish(weights, source, listed, secret ? election() : _ -> 0));
+        Optional<Failure> failure = secret ? checkSecretVote() : Optional.empty();
+        return failure.or(() -> finish(weights, source, listed, secret ? prepareElection() : _ -> 0));
     }
 
     /** Deletes the rows of all attempts, and cancels the vote. */
@@ -97,24 +97,24 @@ final class ElectorateWriter implements ElectorateSink {
     @Override
     public void writeFlows(List<NumberedFlow> flows) {
         delegated |= !flows.isEmpty();
-        writes.inChunks(
+        writes.writeInChunks(
                 flows, (connection, chunk) -> FrozenFlowRows.insert(connection, proposalId, chunk));
     }
 
     @Override
     public void writeVoters(List<Voter> voters) {
         voters.forEach(totals::add);
-        writes.inChunks(
+        writes.writeInChunks(
                 voters,
                 (connection, chunk) -> FrozenEntryRows.insert(connection, proposalId, chunk));
     }
 
     private void clear() {
-        int most = context.config().chunkSize();
+        int maxRows = context.config().chunkSize();
         int deleted;
         do {
-            deleted = writes.transact(connection -> clear(connection, most));
-        } while (deleted == most);
+            deleted = writes.transact(connection -> clear(connection, maxRows));
+        } while (deleted == maxRows);
     }
 
     /** Deletes up to {@code limit} rows of each table; returns the largest number. */
@@ -131,8 +131,8 @@ final class ElectorateWriter implements ElectorateSink {
      * added after the vote opens. A row without an electorate entry is harmless.
      */
     private boolean listVotersIfFew() {
-        int most = Math.min(context.config().chunkSize(), SecretLimits.VOTERS);
-        boolean few = totals.voters() > 0 && totals.voters() <= most;
+        int maxVoters = Math.min(context.config().chunkSize(), SecretLimits.VOTERS);
+        boolean few = totals.voters() > 0 && totals.voters() <= maxVoters;
         if (few) {
             List<UUID> ids = totals.sortedIds();
             context.primary()
@@ -141,7 +141,7 @@ final class ElectorateWriter implements ElectorateSink {
         return few;
     }
 
-    private Optional<Failure> whyNotSecret() {
+    private Optional<Failure> checkSecretVote() {
         if (!SecretLimits.allow(totals.voters(), totals.totalWeight())) {
             return Optional.of(Failure.TOO_LARGE);
         }
@@ -151,9 +151,9 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     /** Stores the credentials, and returns the write that stores the election. */
-    private SqlFunction<Connection, ?> election() {
+    private SqlFunction<Connection, ?> prepareElection() {
         SecretVoteSetup.PendingElection election = context.elections().prepare(box);
-        writes.inChunks(totals.sortedIds(), election::addCredentials);
+        writes.writeInChunks(totals.sortedIds(), election::addCredentials);
         // Flush the buffered credentials first, because the election contains their hash.
         writes.transact(_ -> 0);
         return election.complete(HexFormat.of().formatHex(totals.merkleRoot()));

@@ -38,7 +38,7 @@ public final class BallotRules {
         int stored = current == null ? 0 : current.revision();
         // The revision acts as the idempotency key, so a retry gets its receipt even after the
         // close.
-        if (current != null && signature.revision() == stored && current.says(cast)) {
+        if (current != null && signature.revision() == stored && current.hasSameContentAs(cast)) {
             return new Repeat(current);
         }
         // A signature fits only one revision, so sending an old one again changes nothing.
@@ -69,7 +69,7 @@ public final class BallotRules {
                     : new BallotDecision.GiverVoted();
         }
         boolean mayChange = mayChange(cast, box);
-        if (current.says(cast) && !(mayChange && usesUpItsRevision(cast))) {
+        if (current.hasSameContentAs(cast) && !(mayChange && usesUpItsRevision(cast))) {
             return new Repeat(current);
         }
         return mayChange

@@ -36,9 +36,9 @@ public record BatchFacts(
     }
 
     /** The same facts with new ends for the given boxes. */
-    public BatchFacts ending(Map<UUID, Instant> ends) {
+    public BatchFacts withEnds(Map<UUID, Instant> ends) {
         Map<UUID, BoxStatus> moved = new HashMap<>(boxes);
-        ends.forEach((id, end) -> moved.computeIfPresent(id, (_, row) -> row.ending(end)));
+        ends.forEach((id, end) -> moved.computeIfPresent(id, (_, row) -> row.withEnd(end)));
         return new BatchFacts(moved, weights, current, keys, liveFlows);
     }
 

@@ -90,13 +90,13 @@ public final class BatchPlan {
         return switch (ruling(cast)) {
             case BallotDecision.First(BigInteger weight) -> {
                 String receipt = record(cast, null, weight);
-                override(cast);
+                takeBackDelegatedWeight(cast);
                 yield new Accepted(receipt);
             }
             case BallotDecision.Replace(CurrentBallot current, BigInteger weight) ->
                     new Replaced(record(cast, current, weight));
             case BallotDecision.Repeat(CurrentBallot current) -> {
-                use(request, current.receipt());
+                recordKeyUse(request, current.receipt());
                 yield new Repeated(current.receipt());
             }
             case BallotDecision.Refusal refusal -> refusal.outcome();
@@ -126,15 +126,15 @@ public final class BatchPlan {
         currents.put(cast.key(), new Current(receipt, stored == null ? 0 : stored.revision()));
         ballots.put(cast.key(), current);
         if (replaced != null) {
-            counters.take(cast.box(), replaced);
+            counters.subtract(cast.box(), replaced);
         }
         counters.add(cast.box(), current);
-        use(cast.request(), current.receipt());
+        recordKeyUse(cast.request(), current.receipt());
         return current.receipt();
     }
 
     /** Takes a voter's weight back from their delegates, whether or not those have voted. */
-    private void override(SubmittedBallot cast) {
+    private void takeBackDelegatedWeight(SubmittedBallot cast) {
         overrides
                 .take(cast.key())
                 .forEach((target, amount) -> {
@@ -147,10 +147,10 @@ public final class BatchPlan {
     }
 
     private void reweigh(
-            SubmittedBallot cast, BallotKey target, CurrentBallot ballot, BigInteger less) {
-        CurrentBallot lighter = ballot.carrying(less);
+            SubmittedBallot cast, BallotKey target, CurrentBallot ballot, BigInteger newWeight) {
+        CurrentBallot lighter = ballot.withWeight(newWeight);
         ballots.put(target, lighter);
-        counters.take(cast.box(), ballot);
+        counters.subtract(cast.box(), ballot);
         counters.add(cast.box(), lighter);
         overrides.reweighted(
                 new BallotReweighted(
@@ -158,12 +158,12 @@ public final class BatchPlan {
                         cast.voterId(),
                         ballot.revision(),
                         ballot.weight(),
-                        less,
+                        newWeight,
                         cast.receivedAt(),
                         cast.traceparent()));
     }
 
-    private void use(@Nullable KeyedRequest request, String receipt) {
+    private void recordKeyUse(@Nullable KeyedRequest request, String receipt) {
         if (request != null) {
             keys.put(request.slot(), new UsedKey(request.requestHash(), receipt));
             used.add(new Used(request, receipt));

@@ -19,7 +19,7 @@ final class CounterChanges {
         change(box, ballot, Count.ofOne(ballot.weight()));
     }
 
-    void take(Box box, CurrentBallot ballot) {
+    void subtract(Box box, CurrentBallot ballot) {
         change(box, ballot, Count.ofOne(ballot.weight()).negated());
     }
 

@@ -17,9 +17,9 @@ public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {
 
     /**
      * Why the end moves, or empty if it does not. An early end wins over an extension.
-     * @param then the eligibility after the new ballots, including represented voters
+     * @param eligibleAfter the eligibility after the new ballots, including represented voters
      */
-    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligibility then) {
+    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligibility eligibleAfter) {
         Tally tally = box.emptyTally();
         tally.merge(counted);
         plan.counters()
@@ -29,22 +29,22 @@ public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {
                     }
                 });
         if (!box.rules().ending().mayEndEarly()) {
-            return extension(tally, then);
+            return extension(tally, eligibleAfter);
         }
         return box.system()
-                .endsEarly(tally, box.choices().size(), box.rules(), then)
-                .map(VoteEndRules::named)
-                .or(() -> extension(tally, then));
+                .endsEarly(tally, box.choices().size(), box.rules(), eligibleAfter)
+                .map(VoteEndRules::reasonFor)
+                .or(() -> extension(tally, eligibleAfter));
     }
 
-    private Optional<WindowMoved.Reason> extension(Tally tally, Eligibility then) {
-        boolean reached = !box.hasQuorum(counted, eligible) && box.hasQuorum(tally, then);
+    private Optional<WindowMoved.Reason> extension(Tally tally, Eligibility eligibleAfter) {
+        boolean reached = !box.hasQuorum(counted, eligible) && box.hasQuorum(tally, eligibleAfter);
         return reached && box.rules().ending().extensionSeconds() > 0
                 ? Optional.of(WindowMoved.Reason.EXTENDED)
                 : Optional.empty();
     }
 
-    private static WindowMoved.Reason named(EarlyEnd end) {
+    private static WindowMoved.Reason reasonFor(EarlyEnd end) {
         return switch (end) {
             case DECIDED -> WindowMoved.Reason.DECIDED;
             case SUPER_QUORUM -> WindowMoved.Reason.SUPER_QUORUM;

@@ -36,13 +36,13 @@ final class BallotDeadlines {
 
     /** Makes sure that {@code cast} gets a response at its deadline. */
     void watch(QueuedBallot cast) {
-        oldestUnanswered();
+        dropAnsweredAndPeek();
         waiting.add(cast);
     }
 
     private void run() {
         while (!stopping) {
-            QueuedBallot oldest = oldestUnanswered();
+            QueuedBallot oldest = dropAnsweredAndPeek();
             if (oldest != null && oldest.isLate()) {
                 oldest.expire();
             } else {
@@ -53,7 +53,7 @@ final class BallotDeadlines {
     }
 
     /** Drops answered ballots from the head of the queue, and returns the new head. */
-    private @Nullable QueuedBallot oldestUnanswered() {
+    private @Nullable QueuedBallot dropAnsweredAndPeek() {
         QueuedBallot oldest = waiting.peek();
         while (oldest != null && oldest.isAnswered()) {
             waiting.remove(oldest);

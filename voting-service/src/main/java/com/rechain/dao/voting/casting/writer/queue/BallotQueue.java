@@ -68,13 +68,13 @@ final class BallotQueue {
         if (first == null) {
             return;
         }
-        List<QueuedBallot> batch = taken(collect(first));
+        List<QueuedBallot> batch = claimLive(collect(first));
         if (batch.isEmpty()) {
             return;
         }
-        metrics.batched(batch.size());
+        metrics.recordBatchSize(batch.size());
         if (!writer.write(batch)) {
-            giveUpQueued();
+            failQueued();
         }
     }
 
@@ -82,13 +82,13 @@ final class BallotQueue {
         List<QueuedBallot> batch = new ArrayList<>(config.batch());
         batch.add(first);
         long began = System.nanoTime();
-        boolean waits = !stopping && company.isExpected(began);
+        boolean waits = !stopping && company.shouldWait(began);
         long linger = config.linger().toNanos();
-        long patience = waits ? config.companyWait().toNanos() - first.waitedNanos() : 0;
+        long maxWait = waits ? config.companyWait().toNanos() - first.waitedNanos() : 0;
         queue.drainTo(batch, config.batch() - 1);
         while (batch.size() < config.batch()) {
             long age = System.nanoTime() - began;
-            long wait = Math.max(linger - age, Company.nextWait(batch.size(), age, patience));
+            long wait = Math.max(linger - age, Company.nextWait(batch.size(), age, maxWait));
             QueuedBallot next = queue.poll(wait, TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;
@@ -96,7 +96,7 @@ final class BallotQueue {
             batch.add(next);
             queue.drainTo(batch, config.batch() - batch.size());
         }
-        company.took(batch.size(), waits, System.nanoTime());
+        company.recordBatch(batch.size(), waits, System.nanoTime());
         return batch;
     }
 
@@ -104,15 +104,15 @@ final class BallotQueue {
      * Claims the ballots of a batch that have no response yet. A ballot whose deadline has passed
      * is dropped here, so it is certainly not written.
      */
-    private List<QueuedBallot> taken(List<QueuedBallot> batch) {
+    private List<QueuedBallot> claimLive(List<QueuedBallot> batch) {
         List<QueuedBallot> taken = new ArrayList<>(batch.size());
         for (QueuedBallot cast : batch) {
-            metrics.waited(cast.waitedNanos());
-            if (cast.take()) {
+            metrics.recordQueueWait(cast.waitedNanos());
+            if (cast.claim()) {
                 if (cast.isLate()) {
                     cast.complete(new CastOutcome.Overloaded());
                 } else {
-                    cast.step().reached("taken from the queue");
+                    cast.step().addEvent("taken from the queue");
                     taken.add(cast);
                 }
             }
@@ -123,11 +123,11 @@ final class BallotQueue {
     /**
      * Fails all queued ballots at once when the primary is down, rather than at their deadlines.
      */
-    private void giveUpQueued() {
+    private void failQueued() {
         List<QueuedBallot> queued = new ArrayList<>();
         queue.drainTo(queued);
         for (QueuedBallot cast : queued) {
-            if (cast.take()) {
+            if (cast.claim()) {
                 cast.complete(new CastOutcome.Unavailable());
             }
         }

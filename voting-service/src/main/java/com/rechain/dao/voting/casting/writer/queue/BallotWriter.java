@@ -83,7 +83,7 @@ public class BallotWriter {
         }
         return queued.response()
                 .whenComplete((response, _) -> {
-                    metrics.answered(response.outcome());
+                    metrics.recordResponse(response.outcome());
                     step.end();
                 });
     }

@@ -42,7 +42,7 @@ final class BatchWriter {
         long start = System.nanoTime();
         try {
             respond(batch, store.write(casts(batch)));
-            metrics.committed(System.nanoTime() - start);
+            metrics.recordCommit(System.nanoTime() - start);
             return true;
         } catch (CommitUnknownException e) {
             return resolve(batch, e);
@@ -72,13 +72,13 @@ final class BatchWriter {
     }
 
     /** Writes the first half first, so that the ballots of one voter keep their order. */
-    private boolean halve(List<QueuedBallot> batch, Exception failure, CastOutcome ofOneAlone) {
+    private boolean halve(List<QueuedBallot> batch, Exception failure, CastOutcome outcomeIfAlone) {
         if (batch.size() == 1) {
             LOG.errorf(
                     failure,
                     "Failed to write a ballot on proposal %s; the voter gets an error",
                     batch.getFirst().cast().box().proposalId());
-            complete(batch, ofOneAlone);
+            complete(batch, outcomeIfAlone);
             return true;
         }
         int middle = batch.size() / 2;
@@ -98,7 +98,7 @@ final class BatchWriter {
                 unknown.getMessage());
         while (batch.stream().anyMatch(cast -> !cast.isLate())) {
             try {
-                Optional<BatchStore.Written> written = store.written(unknown.plan());
+                Optional<BatchStore.Written> written = store.findWritten(unknown.plan());
                 if (written.isPresent()) {
                     respond(batch, written.get());
                     return true;
@@ -127,7 +127,7 @@ final class BatchWriter {
 
     private static void respond(List<QueuedBallot> batch, BatchStore.Written written) {
         for (int i = 0; i < batch.size(); i++) {
-            batch.get(i).step().note("dao.batch.size", batch.size());
+            batch.get(i).step().setAttribute("dao.batch.size", batch.size());
             batch.get(i).complete(new CastResponse(written.outcomes().get(i), written.freshness()));
         }
     }

@@ -9,59 +9,59 @@ import java.time.Duration;
  */
 final class Company {
     /** A batch of this size waits only while more ballots keep arriving. */
-    static final int ENOUGH = 4;
+    static final int TARGET_BATCH_SIZE = 4;
 
-    /** Ballots count as frequent if {@link #ENOUGH} of them were taken within this time. */
-    private static final long OFTEN = Duration.ofMillis(500).toNanos();
+    /** Ballots count as frequent if {@link #TARGET_BATCH_SIZE} of them were taken within this time. */
+    private static final long FREQUENCY_WINDOW = Duration.ofMillis(500).toNanos();
 
     /** A batch with enough ballots stops waiting after a gap of this length. */
     private static final long GAP = Duration.ofMillis(5).toNanos();
 
-    private static final long LONGEST_RUSH = Duration.ofMillis(30).toNanos();
+    private static final long MAX_BURST_WAIT = Duration.ofMillis(30).toNanos();
 
-    private static final int LONELY_WAITS = 4;
-    private static final int FIRST_PAUSE = 8;
-    private static final int LONGEST_PAUSE = 512;
+    private static final int MAX_FUTILE_WAITS = 4;
+    private static final int MIN_BACKOFF = 8;
+    private static final int MAX_BACKOFF = 512;
 
-    private final long[] takenAt = new long[ENOUGH];
+    private final long[] takenAt = new long[TARGET_BATCH_SIZE];
     private long taken;
-    private int lonely;
-    private int pause;
-    private int paused;
+    private int futileWaits;
+    private int backoffBatches;
+    private int batchesToSkip;
 
     /** Whether the first ballot of a batch should wait. */
-    boolean isExpected(long now) {
-        return paused == 0 && taken >= ENOUGH && now - takenAt[(int) (taken % ENOUGH)] < OFTEN;
+    boolean shouldWait(long now) {
+        return batchesToSkip == 0 && taken >= TARGET_BATCH_SIZE && now - takenAt[(int) (taken % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW;
     }
 
     /**
      * The nanoseconds that a batch waits for its next ballot.
      * @param age the nanoseconds since the batch began
-     * @param patience the age up to which it may wait
+     * @param maxAge the age up to which it may wait
      */
-    static long nextWait(int ballots, long age, long patience) {
-        return ballots < ENOUGH
-                ? patience - age
-                : Math.min(GAP, Math.min(patience, LONGEST_RUSH) - age);
+    static long nextWait(int ballots, long age, long maxAge) {
+        return ballots < TARGET_BATCH_SIZE
+                ? maxAge - age
+                : Math.min(GAP, Math.min(maxAge, MAX_BURST_WAIT) - age);
     }
 
     /**
      * Records a batch, and updates the backoff.
-     * @param hasWaited the result of {@link #isExpected} for this batch
+     * @param hasWaited the result of {@link #shouldWait} for this batch
      */
-    void took(int ballots, boolean hasWaited, long now) {
-        for (int i = 0; i < Math.min(ballots, ENOUGH); i++) {
-            takenAt[(int) (taken++ % ENOUGH)] = now;
+    void recordBatch(int ballots, boolean hasWaited, long now) {
+        for (int i = 0; i < Math.min(ballots, TARGET_BATCH_SIZE); i++) {
+            takenAt[(int) (taken++ % TARGET_BATCH_SIZE)] = now;
         }
         if (ballots > 1) {
-            lonely = 0;
-            pause = 0;
-            paused = 0;
+            futileWaits = 0;
+            backoffBatches = 0;
+            batchesToSkip = 0;
         } else if (!hasWaited) {
-            paused = Math.max(0, paused - 1);
-        } else if (++lonely >= LONELY_WAITS) {
-            pause = Math.clamp(2L * pause, FIRST_PAUSE, LONGEST_PAUSE);
-            paused = pause;
+            batchesToSkip = Math.max(0, batchesToSkip - 1);
+        } else if (++futileWaits >= MAX_FUTILE_WAITS) {
+            backoffBatches = Math.clamp(2L * backoffBatches, MIN_BACKOFF, MAX_BACKOFF);
+            batchesToSkip = backoffBatches;
         }
     }
 }

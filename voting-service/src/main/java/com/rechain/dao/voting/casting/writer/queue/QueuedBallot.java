@@ -52,7 +52,7 @@ final class QueuedBallot {
      * Claims the ballot, to write it or to give it up; returns false if the other side claimed it
      * first.
      */
-    boolean take() {
+    boolean claim() {
         return taken.compareAndSet(false, true);
     }
 
@@ -78,6 +78,6 @@ final class QueuedBallot {
      * written. If one has, the outcome is not known yet.
      */
     void expire() {
-        complete(take() ? new CastOutcome.Overloaded() : new CastOutcome.Unresolved());
+        complete(claim() ? new CastOutcome.Overloaded() : new CastOutcome.Unresolved());
     }
 }

@@ -45,19 +45,19 @@ public class WriterMetrics {
     }
 
     /** Counts a response. */
-    public void answered(CastOutcome outcome) {
+    public void recordResponse(CastOutcome outcome) {
         registry.counter("dao.ballots", "outcome", outcome.label()).increment();
     }
 
-    void batched(int size) {
+    void recordBatchSize(int size) {
         batchSize.record(size);
     }
 
-    void waited(long nanos) {
+    void recordQueueWait(long nanos) {
         queueWait.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    void committed(long nanos) {
+    void recordCommit(long nanos) {
         commit.record(nanos, TimeUnit.NANOSECONDS);
     }
 }

@@ -23,7 +23,7 @@ public interface BatchStore {
      * Looks up whether the transaction of a lost commit was written; empty if not. Waits until that
      * transaction has ended, so that the result is final.
      */
-    Optional<Written> written(BatchPlan plan) throws SQLException;
+    Optional<Written> findWritten(BatchPlan plan) throws SQLException;
 
     /**
      * @param freshness microseconds on the primary's clock after the commit

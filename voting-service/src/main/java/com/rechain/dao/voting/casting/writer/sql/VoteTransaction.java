@@ -58,13 +58,13 @@ public final class VoteTransaction implements BatchStore {
             throws SQLException {
         try {
             Instant now = clock.instant();
-            BatchFacts facts = BatchLockRows.read(connection, batch);
+            BatchFacts facts = BatchLockRows.beginAndLock(connection, batch);
             BatchPlan plan = BatchPlan.of(batch, facts);
             Map<UUID, Instant> ends =
                     new VoteEndMover(connection, batch, facts).moveEnds(plan, now);
             if (!ends.isEmpty()) {
                 // With the new end, other ballots of the batch may be in time or too late.
-                plan = BatchPlan.of(batch, facts.ending(ends));
+                plan = BatchPlan.of(batch, facts.withEnds(ends));
             }
             BatchWriteRows.write(connection, plan, shard, now);
             return plan;
@@ -105,7 +105,7 @@ public final class VoteTransaction implements BatchStore {
      * that, so the answer is final.
      */
     @Override
-    public Optional<Written> written(BatchPlan plan) throws SQLException {
+    public Optional<Written> findWritten(BatchPlan plan) throws SQLException {
         try (Connection connection = primary.getConnection()) {
             Sql.of("START TRANSACTION").update(connection);
             try {

@@ -42,7 +42,7 @@ public class AuditAccess {
 
     /** The vote, if the link covers it. */
     public Optional<Box> findVote(String secret, UUID proposalId) {
-        return links.withSecret(secret).flatMap(link -> voteIn(link.scope(), proposalId));
+        return links.findBySecret(secret).flatMap(link -> voteIn(link.scope(), proposalId));
     }
 
     /** The finished meeting; throws {@code not-found} unless the link covers it. */
@@ -52,12 +52,12 @@ public class AuditAccess {
 
     AuditorLinks.Link link(@Nullable String secret) {
         return Optional.ofNullable(secret)
-                .flatMap(links::withSecret)
+                .flatMap(links::findBySecret)
                 .orElseThrow(AuditAccess::notFound);
     }
 
     /** The link's scope; throws unless the link may read names. */
-    AuditScope withNames(@Nullable String secret) {
+    AuditScope requireNameAccess(@Nullable String secret) {
         AuditScope scope = link(secret).scope();
         if (!scope.showsNames()) {
             throw new ProblemException(
@@ -69,7 +69,7 @@ public class AuditAccess {
 
     /** A closed vote; throws unless the link covers it and may read names. */
     Box decidedVote(@Nullable String secret, UUID proposalId) {
-        return voteIn(withNames(secret), proposalId)
+        return voteIn(requireNameAccess(secret), proposalId)
                 .filter(_ ->
                         boxes.status(proposalId)
                                 .filter(status -> status.state() == BoxState.CLOSED)

@@ -83,7 +83,7 @@ class AuditContents {
                         .map(FloorState::meeting)
                         .sorted(Comparator.comparing(meeting -> meeting.details().startsAt()))
                         .toList();
-        Set<UUID> whole = meetings.stream().map(Meeting::id).collect(Collectors.toSet());
+        Set<UUID> listedMeetingIds = meetings.stream().map(Meeting::id).collect(Collectors.toSet());
         return new AuditView(
                 people.space(scope.spaceId()),
                 scope.kind(),
@@ -94,7 +94,7 @@ class AuditContents {
                 views(
                         rows.stream()
                                 .filter(row ->
-                                        row.meetingId() == null || !whole.contains(row.meetingId()))
+                                        row.meetingId() == null || !listedMeetingIds.contains(row.meetingId()))
                                 .toList()),
                 found.size() <= MAX_VOTES);
     }
@@ -140,7 +140,7 @@ class AuditContents {
                 .filter(row -> row.title() == null)
                 .map(Row::id)
                 .gather(Gatherers.windowFixed(TITLES_PER_CALL))
-                .forEach(ids -> fetched.putAll(titles.find(ids)));
+                .forEach(ids -> fetched.putAll(titles.fetchAndStore(ids)));
         return rows.stream()
                 .map(row ->
                         new AuditView.Vote(

@@ -45,12 +45,12 @@ public class AuditPeople {
 
     /** How many voting codes were printed on letters, and how many were used. */
     public ObjectNode letterCodes(Meeting meeting) {
-        return ask(() -> users.letterCodes(meeting.spaceId(), meeting.id()));
+        return callService(() -> users.letterCodes(meeting.spaceId(), meeting.id()));
     }
 
     /** The names by the ids of accounts or invitations. */
     Map<UUID, AuditedName> names(UUID spaceId, Collection<UUID> ids) {
-        return ask(() -> BulkCalls.of(ids, some -> users.names(spaceId, new IdsRequest(some))))
+        return callService(() -> BulkCalls.of(ids, some -> users.names(spaceId, new IdsRequest(some))))
                 .stream()
                 .collect(
                         Collectors.toMap(
@@ -58,7 +58,7 @@ public class AuditPeople {
     }
 
     public AuditView.Space space(UUID spaceId) {
-        return ask(() ->
+        return callService(() ->
                 new AuditView.Space(
                         spaceId,
                         spaces.space(spaceId).name(),
@@ -68,7 +68,7 @@ public class AuditPeople {
     Page<WeightChangeView> weightChanges(
             UUID spaceId, AuditScope.Period period, @Nullable String cursor) {
         Page<AuditApi.Change> changes =
-                ask(() ->
+                callService(() ->
                         users.weightChanges(
                                 spaceId,
                                 period.from().toString(),
@@ -87,7 +87,7 @@ public class AuditPeople {
     /**
      * Runs a remote call, and wraps its error so that its HTTP status is not passed to the auditor.
      */
-    static <T> T ask(Supplier<T> call) {
+    static <T> T callService(Supplier<T> call) {
         try {
             return call.get();
         } catch (WebApplicationException e) {

@@ -115,7 +115,7 @@ public class AuditResource {
             @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET)
                     @Nullable String secret,
             @QueryParam("cursor") @Nullable String cursor) {
-        AuditScope scope = access.withNames(secret);
+        AuditScope scope = access.requireNameAccess(secret);
         if (cursor != null) {
             // Validate the cursor here, so that a bad one is not reported as a user-service
             // failure.

@@ -78,14 +78,14 @@ public class AuditorLinkResource {
         return asAdmin(
                 proposalId,
                 box -> {
-                    links.end(proposalId);
+                    links.revoke(proposalId);
                     return new AuditorLinkView(null, null);
                 });
     }
 
     private AuditorLinkView find(Box box) {
         return new AuditorLinkView(
-                links.withId(box.proposalId()).map(AuditorLinks.Link::expiresAt).orElse(null),
+                links.findById(box.proposalId()).map(AuditorLinks.Link::expiresAt).orElse(null),
                 null);
     }
 
@@ -93,7 +93,7 @@ public class AuditorLinkResource {
         UUID userId = caller.require().userId();
         return boxes.find(proposalId, Optional.of(userId))
                 .map(box ->
-                        roles.refuses(box.spaceId(), userId, SpaceRole.ADMIN, ONLY_ADMINS)
+                        roles.checkRole(box.spaceId(), userId, SpaceRole.ADMIN, ONLY_ADMINS)
                                 .map(ProblemResponses::of)
                                 .orElseGet(() -> AuditResource.noStore(action.apply(box))))
                 .orElseGet(CacheableResponses::noProposal);

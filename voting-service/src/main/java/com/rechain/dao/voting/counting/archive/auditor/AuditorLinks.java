@@ -58,11 +58,11 @@ class AuditorLinks {
      */
     record Link(AuditScope scope, Instant expiresAt, @Nullable String title) {}
 
-    Optional<Link> withSecret(String secret) {
+    Optional<Link> findBySecret(String secret) {
         return find(" AND link.secret_hash = ?", hash(secret)).stream().findFirst();
     }
 
-    Optional<Link> withId(UUID id) {
+    Optional<Link> findById(UUID id) {
         return find(" AND link.proposal_id = ?", id).stream().findFirst();
     }
 
@@ -97,7 +97,7 @@ class AuditorLinks {
         return new AuditorLinkView(expiresAt, scope.page() + "#" + secret);
     }
 
-    void end(UUID id) {
+    void revoke(UUID id) {
         primary.call(connection -> Sql.of(END).with(id).update(connection));
     }
 

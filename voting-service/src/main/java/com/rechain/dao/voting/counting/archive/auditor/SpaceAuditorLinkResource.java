@@ -109,7 +109,7 @@ public class SpaceAuditorLinkResource {
     }
 
     private void requireAdmin(UUID spaceId) {
-        roles.refuses(
+        roles.checkRole(
                         spaceId,
                         caller.require().userId(),
                         SpaceRole.ADMIN,

@@ -76,8 +76,8 @@ class SpaceAuditorLinks {
 
     /** Revokes a link. Does nothing if the space has no such link. */
     void end(UUID spaceId, UUID id) {
-        if (links.withId(id).filter(link -> link.scope().spaceId().equals(spaceId)).isPresent()) {
-            links.end(id);
+        if (links.findById(id).filter(link -> link.scope().spaceId().equals(spaceId)).isPresent()) {
+            links.revoke(id);
         }
     }
 

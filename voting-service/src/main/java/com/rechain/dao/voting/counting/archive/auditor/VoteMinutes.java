@@ -86,7 +86,7 @@ class VoteMinutes {
 
     View of(Box box) {
         UUID id = box.proposalId();
-        ObjectNode proposal = AuditPeople.ask(() -> proposals.page(id)).retain(FIELDS);
+        ObjectNode proposal = AuditPeople.callService(() -> proposals.page(id)).retain(FIELDS);
         for (String stop : List.of("cancellation", "veto")) {
             if (proposal.get(stop) instanceof ObjectNode details) {
                 details.retain("at");

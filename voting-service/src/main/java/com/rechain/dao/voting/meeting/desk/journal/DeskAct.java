@@ -19,8 +19,8 @@ public record DeskAct(List<JournalEntry> entries) {
     public static List<DeskAct> allOf(DeskState desk) {
         List<DeskAct> acts = new ArrayList<>();
         for (JournalEntry entry : desk.entries()) {
-            if (desk.stands(entry)) {
-                if (acts.isEmpty() || !acts.getLast().goesOnWith(entry.line())) {
+            if (desk.isStanding(entry)) {
+                if (acts.isEmpty() || !acts.getLast().isContinuedBy(entry.line())) {
                     acts.add(new DeskAct(new ArrayList<>()));
                 }
                 acts.getLast().entries.add(entry);
@@ -61,7 +61,7 @@ public record DeskAct(List<JournalEntry> entries) {
         return isOwn || isPending() ? actor(line) : null;
     }
 
-    private boolean goesOnWith(JournalLine next) {
+    private boolean isContinuedBy(JournalLine next) {
         JournalLine last = entries.getLast().line();
         return last.memberId().equals(next.memberId())
                 && last.at().equals(next.at())

@@ -84,7 +84,7 @@ final class JournalDraft {
         return Stream.concat(desk.entries().stream(), more.stream())
                 .filter(entry ->
                         !entry.isPending()
-                                && desk.stands(entry)
+                                && desk.isStanding(entry)
                                 && !undone.contains(entry.number()))
                 .map(JournalEntry::line);
     }

@@ -37,7 +37,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
     }
 
     private Optional<Problem> refusal(ProxyPeriod proxy) {
-        List<ProxyPeriod> others = beside(proxy);
+        List<ProxyPeriod> others = relatedProxies(proxy);
         if (others.stream().anyMatch(other -> other.giver().equals(proxy.holder()))) {
             return Optional.of(
                     VotingProblem.PROXY_CHAIN.with(
@@ -51,7 +51,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
                                     "The giver holds the proxies of other members, and proxies are not handed on. These members or the desk must end them first.")
                             .and("held", held));
         }
-        if (limit != null && mostAtOnce(proxy, others) > limit) {
+        if (limit != null && maxConcurrent(proxy, others) > limit) {
             return Optional.of(
                     VotingProblem.PROXY_LIMIT
                             .with(
@@ -65,7 +65,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
     }
 
     /** The overlapping proxies that its holder gave, or that its holder or giver may hold. */
-    private List<ProxyPeriod> beside(ProxyPeriod proxy) {
+    private List<ProxyPeriod> relatedProxies(ProxyPeriod proxy) {
         Set<UUID> givers =
                 Stream.concat(
                                 Stream.of(proxy.holder()),
@@ -87,7 +87,7 @@ record ProxyRules(@Nullable Integer limit, List<JournalLine> lines) {
                 .toList();
     }
 
-    private static long mostAtOnce(ProxyPeriod proxy, List<ProxyPeriod> others) {
+    private static long maxConcurrent(ProxyPeriod proxy, List<ProxyPeriod> others) {
         List<ProxyPeriod> held =
                 Stream.concat(Stream.of(proxy), others.stream())
                         .filter(one -> one.holder().equals(proxy.holder()))

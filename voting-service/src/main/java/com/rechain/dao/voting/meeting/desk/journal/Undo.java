@@ -158,7 +158,7 @@ final class Undo {
                 desk.entries().stream()
                         .filter(entry -> entry.memberId().equals(act.memberId()))
                         .filter(entry ->
-                                !entry.isPending() && desk.stands(entry) && !undone.contains(entry))
+                                !entry.isPending() && desk.isStanding(entry) && !undone.contains(entry))
                         .map(JournalEntry::line));
     }
 }

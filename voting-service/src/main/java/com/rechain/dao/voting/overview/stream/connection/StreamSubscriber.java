@@ -20,7 +20,7 @@ public final class StreamSubscriber {
     private final Executor loop;
     private final Optional<Caller> caller;
     private final Runnable sent;
-    private String shown;
+    private String lastEventId;
     private long offered;
     private @Nullable StreamEvent next;
     private boolean busy;
@@ -28,19 +28,19 @@ public final class StreamSubscriber {
 
     /**
      * @param loop runs tasks one after the other
-     * @param shown the id of the last event that the client has; empty if it has none
+     * @param lastEventId the id of the last event that the client has; empty if it has none
      * @param sent called for each event that is sent
      */
     public StreamSubscriber(
             StreamOutput output,
             Executor loop,
             Optional<Caller> caller,
-            String shown,
+            String lastEventId,
             Runnable sent) {
         this.output = output;
         this.loop = loop;
         this.caller = caller;
-        this.shown = shown;
+        this.lastEventId = lastEventId;
         this.sent = sent;
     }
 
@@ -56,12 +56,12 @@ public final class StreamSubscriber {
     public void begin(StreamEvent first) {
         offered = first.number();
         busy = true;
-        if (first.id().equals(shown)) {
-            output.write(HEARTBEAT, this::taken);
+        if (first.id().equals(lastEventId)) {
+            output.write(HEARTBEAT, this::onWritten);
         } else {
-            shown = first.id();
+            lastEventId = first.id();
             sent.run();
-            output.write(first.bytes(), this::taken);
+            output.write(first.bytes(), this::onWritten);
         }
     }
 
@@ -81,7 +81,7 @@ public final class StreamSubscriber {
         loop.execute(() -> {
             if (!busy && !over) {
                 busy = true;
-                output.write(HEARTBEAT, this::taken);
+                output.write(HEARTBEAT, this::onWritten);
             }
         });
     }
@@ -91,7 +91,7 @@ public final class StreamSubscriber {
         loop.execute(() -> end(Buffer.buffer("retry: " + pause.toMillis() + "\n\n")));
     }
 
-    private void taken() {
+    private void onWritten() {
         loop.execute(() -> {
             busy = false;
             sendNext();
@@ -107,11 +107,11 @@ public final class StreamSubscriber {
         if (event.isLast()) {
             sent.run();
             end(event.bytes());
-        } else if (!event.id().equals(shown)) {
-            shown = event.id();
+        } else if (!event.id().equals(lastEventId)) {
+            lastEventId = event.id();
             busy = true;
             sent.run();
-            output.write(event.bytes(), this::taken);
+            output.write(event.bytes(), this::onWritten);
         }
     }
 

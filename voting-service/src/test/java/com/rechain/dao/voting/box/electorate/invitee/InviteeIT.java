@@ -291,7 +291,7 @@ class InviteeIT {
     void inviteesAreAmongTheVotersAndOnlyAdminsGetTheirNames() {
         VoterClient admin = VoterClient.of(space.aMember("ADMIN", 1));
         VoterClient member = VoterClient.of(space.aMember(1));
-        space.invitations().reach(invitation, "Ines", UUID.randomUUID());
+        space.invitations().addContact(invitation, "Ines", UUID.randomUUID());
         space.invitations().invite(3, 2);
         Proposal proposal = open(COUNTED);
 

@@ -36,13 +36,13 @@ class BallotDeadlinesTest {
 
         assertThat(Responses.of(waiting).outcome()).isInstanceOf(Overloaded.class);
         assertThat(waiting.isLate()).isTrue();
-        assertThat(waiting.take()).isFalse();
+        assertThat(waiting.claim()).isFalse();
     }
 
     @Test
     void aBallotThatIsBeingWrittenAtItsDeadlineIsUnresolved() {
         QueuedBallot taken = queued();
-        assertThat(taken.take()).isTrue();
+        assertThat(taken.claim()).isTrue();
 
         deadlines.watch(taken);
 

@@ -148,7 +148,7 @@ class BallotQueueTest {
         }
 
         @Override
-        public Optional<Written> written(BatchPlan plan) {
+        public Optional<Written> findWritten(BatchPlan plan) {
             return Optional.empty();
         }
     }

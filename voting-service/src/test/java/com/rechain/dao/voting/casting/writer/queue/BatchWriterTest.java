@@ -156,7 +156,7 @@ class BatchWriterTest {
         store.lookFails = true;
         List<QueuedBallot> batch = batch(1, Duration.ofMillis(60));
         QueuedBallot cast = batch.getFirst();
-        assertThat(cast.take()).isTrue();
+        assertThat(cast.claim()).isTrue();
 
         boolean there = writer.write(batch);
 
@@ -172,13 +172,13 @@ class BatchWriterTest {
         QueuedBallot taken =
                 new QueuedBallot(
                         Ballots.cast(box, UUID.randomUUID(), 1), Duration.ZERO, TraceStep.NONE);
-        assertThat(taken.take()).isTrue();
+        assertThat(taken.claim()).isTrue();
 
         late.expire();
         taken.expire();
 
         assertThat(Responses.of(late).outcome()).isInstanceOf(Overloaded.class);
-        assertThat(late.take()).isFalse();
+        assertThat(late.claim()).isFalse();
         assertThat(Responses.of(taken).outcome()).isInstanceOf(Unresolved.class);
     }
 
@@ -224,7 +224,7 @@ class BatchWriterTest {
         }
 
         @Override
-        public Optional<Written> written(BatchPlan plan) throws SQLException {
+        public Optional<Written> findWritten(BatchPlan plan) throws SQLException {
             if (lookFails) {
                 throw new SQLTransientConnectionException("no connection");
             }

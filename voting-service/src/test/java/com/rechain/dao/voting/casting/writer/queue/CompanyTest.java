@@ -20,17 +20,17 @@ class CompanyTest {
     @Test
     void ballotsThatComeNowAndThenNeverWait() {
         for (long now = 0; now < 60_000 * MILLI; now += 200 * MILLI) {
-            assertThat(company.isExpected(now)).isFalse();
-            company.took(1, false, now);
+            assertThat(company.shouldWait(now)).isFalse();
+            company.recordBatch(1, false, now);
         }
     }
 
     @Test
     void theFirstBallotAfterACrowdDoesNotWait() {
-        company.took(50, false, 0);
+        company.recordBatch(50, false, 0);
 
-        assertThat(company.isExpected(10 * MILLI)).isTrue();
-        assertThat(company.isExpected(500 * MILLI)).isFalse();
+        assertThat(company.shouldWait(10 * MILLI)).isTrue();
+        assertThat(company.shouldWait(500 * MILLI)).isFalse();
     }
 
     @Test
@@ -38,9 +38,9 @@ class CompanyTest {
         long now = 0;
         int waited = 0;
         for (int i = 0; i < 2_000; i++) {
-            boolean waits = company.isExpected(now);
+            boolean waits = company.shouldWait(now);
             now += waits ? WAIT : 0;
-            company.took(1, waits, now);
+            company.recordBatch(1, waits, now);
             now += WRITE;
             waited += waits ? 1 : 0;
         }
@@ -80,15 +80,15 @@ class CompanyTest {
         for (long now = 0; !arrivals.isEmpty(); now += WRITE, commits++) {
             long first = arrivals.remove();
             now = Math.max(now, first);
-            boolean waits = company.isExpected(now);
+            boolean waits = company.shouldWait(now);
             long until = waits ? Math.max(now, first + WAIT) : now;
             int ballots = 1;
             for (; !arrivals.isEmpty() && arrivals.peek() <= until; ballots++) {
                 now = Math.max(now, arrivals.remove());
-                until = ballots + 1 < Company.ENOUGH ? until : now;
+                until = ballots + 1 < Company.TARGET_BATCH_SIZE ? until : now;
             }
             now = until;
-            company.took(ballots, waits, now);
+            company.recordBatch(ballots, waits, now);
         }
 
         assertThat(commits).isLessThanOrEqualTo(4_000);

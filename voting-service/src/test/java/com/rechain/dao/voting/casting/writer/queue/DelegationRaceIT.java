@@ -149,7 +149,7 @@ class DelegationRaceIT {
                     new SubmittedBallot(
                             box,
                             voter,
-                            box.valid(StrictJson.parse(choice).orElseThrow()),
+                            box.parseChoice(StrictJson.parse(choice).orElseThrow()),
                             null,
                             clock.instant(),
                             null,

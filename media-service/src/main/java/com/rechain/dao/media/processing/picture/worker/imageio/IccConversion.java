@@ -42,7 +42,7 @@ final class IccConversion {
      * A JPEG with its profile hidden from ImageIO; other files unchanged. ImageIO would convert all
      * pixels before shrinking, and fail if the profile does not match the picture's colour model.
      */
-    static byte[] hidden(FileType type, byte[] received) {
+    static byte[] withProfileHidden(FileType type, byte[] received) {
         if (type != FileType.JPEG) {
             return received;
         }

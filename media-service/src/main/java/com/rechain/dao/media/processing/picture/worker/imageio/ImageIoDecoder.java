@@ -33,8 +33,8 @@ final class ImageIoDecoder {
      * @param target the size to shrink to, before the picture is turned upright
      */
     static PixelBuffer decode(FileType type, byte[] received, PictureSize target) {
-        Optional<ColorSpace> described = IccConversion.of(type, received);
-        byte[] file = IccConversion.hidden(type, received);
+        Optional<ColorSpace> profileSpace = IccConversion.of(type, received);
+        byte[] file = IccConversion.withProfileHidden(type, received);
         ImageReader reader = ImageIO.getImageReadersByMIMEType(type.contentType()).next();
         try (ImageInputStream in = ImageIO.createImageInputStream(new ByteArrayInputStream(file))) {
             reader.setInput(in, false, true);
@@ -43,7 +43,7 @@ final class ImageIoDecoder {
                     throw damaged(warning);
                 }
             });
-            return read(reader, type, target, described);
+            return read(reader, type, target, profileSpace);
         } catch (IOException | RuntimeException e) {
             throw e instanceof RefusedException refused ? refused : damaged(e.toString());
         } finally {
@@ -52,7 +52,7 @@ final class ImageIoDecoder {
     }
 
     private static PixelBuffer read(
-            ImageReader reader, FileType type, PictureSize target, Optional<ColorSpace> described)
+            ImageReader reader, FileType type, PictureSize target, Optional<ColorSpace> profileSpace)
             throws IOException {
         ImageReadParam param = reader.getDefaultReadParam();
         double excess = (double) reader.getWidth(0) * reader.getHeight(0) / MAX_PIXELS;
@@ -60,14 +60,14 @@ final class ImageIoDecoder {
         if (reader.getWidth(0) / step >= target.width()) {
             param.setSourceSubsampling(step, step, 0, 0);
         } else if (type != FileType.WEBP) { // The WebP reader cannot read a region.
-            return readStrips(reader, (int) Math.ceil(excess), target, described);
+            return readStrips(reader, (int) Math.ceil(excess), target, profileSpace);
         }
-        return shrink(reader.read(0, param), target, described);
+        return shrink(reader.read(0, param), target, profileSpace);
     }
 
     /** For long pictures, such as screenshots, which subsampling would make too narrow. */
     private static PixelBuffer readStrips(
-            ImageReader reader, int strips, PictureSize target, Optional<ColorSpace> described)
+            ImageReader reader, int strips, PictureSize target, Optional<ColorSpace> profileSpace)
             throws IOException {
         ByteArrayOutputStream values = new ByteArrayOutputStream();
         int height = reader.getHeight(0);
@@ -79,7 +79,7 @@ final class ImageIoDecoder {
                     new Rectangle(0, top, reader.getWidth(0), height * (i + 1) / strips - top));
             int rows = target.height() * (i + 1) / strips - target.height() * i / strips;
             PixelBuffer strip =
-                    shrink(reader.read(0, param), new PictureSize(target.width(), rows), described);
+                    shrink(reader.read(0, param), new PictureSize(target.width(), rows), profileSpace);
             values.write(strip.values());
             bands = strip.bands();
         }
@@ -87,14 +87,14 @@ final class ImageIoDecoder {
     }
 
     private static PixelBuffer shrink(
-            BufferedImage read, PictureSize target, Optional<ColorSpace> described) {
+            BufferedImage read, PictureSize target, Optional<ColorSpace> profileSpace) {
         BufferedImage image =
                 read.getColorModel() instanceof IndexColorModel palette
                         ? palette.convertToIntDiscrete(read.getRaster(), palette.hasAlpha())
                         : read;
         ColorModel model = image.getColorModel();
         PixelBuffer samples = PixelBuffer.shrink(image.getRaster(), target, model.hasAlpha());
-        return described
+        return profileSpace
                 .flatMap(space -> IccConversion.toSrgb(samples, model.hasAlpha(), space))
                 .orElseGet(() -> withoutProfile(samples, model));
     }

@@ -52,7 +52,7 @@ public final class NativeLibrary {
     }
 
     /** Calls a function that returns a pointer. */
-    public MemorySegment address(String function, int fixed, Object... arguments) {
+    public MemorySegment callForPointer(String function, int fixed, Object... arguments) {
         return (MemorySegment) requireNonNull(invoke(function, ADDRESS, fixed, arguments));
     }
 

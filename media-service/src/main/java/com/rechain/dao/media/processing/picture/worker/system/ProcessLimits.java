@@ -28,7 +28,7 @@ public final class ProcessLimits {
      * <p>Linux may divide processor time between sessions first, so this process gets a session of
      * its own with the same low priority.
      */
-    public void yieldToOthers() {
+    public void lowerPriority() {
         if (!isLinux) {
             return;
         }

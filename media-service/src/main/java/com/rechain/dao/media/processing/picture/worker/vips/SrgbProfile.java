@@ -16,7 +16,7 @@ final class SrgbProfile {
 
     private SrgbProfile() {}
 
-    static boolean is(NativeLibrary vips, byte[] profile) {
+    static boolean isSrgb(NativeLibrary vips, byte[] profile) {
         try (VipsImage row = VipsImage.row(vips, COLOURS);
                 VipsImage described = row.withProfile(profile);
                 VipsImage converted = described.convertedToSrgb("srgb")) {

@@ -13,7 +13,7 @@ import java.util.function.Function;
 /** Decodes a received picture with libvips: upright, shrunk, and in sRGB. */
 final class VipsDecoder {
     /** A JPEG is decoded at least this much larger than needed, for a sharp result. */
-    private static final double SPARE = 1.2;
+    private static final double OVERSAMPLING = 1.2;
 
     private static final String OPTIONS = "access=sequential,fail_on=error";
 
@@ -37,12 +37,12 @@ final class VipsDecoder {
      */
     VipsImage decode(MemorySegment file, FileType type, PictureSize whole, PictureSize target) {
         VipsImage picture = VipsImage.open(vips, file, options(type, whole, target));
-        PictureSize lying = picture.isOnItsSide() ? target.turned() : target;
-        picture = then(picture, VipsDecoder::eightBits);
-        picture = then(picture, opened -> resize(opened, lying));
-        picture = then(picture, opened -> described(opened, file, type));
-        picture = then(picture, this::toSrgb);
-        picture = inMemory(then(picture, VipsImage::upright));
+        PictureSize unrotatedTarget = picture.isOnItsSide() ? target.turned() : target;
+        picture = applyAndClose(picture, VipsDecoder::eightBits);
+        picture = applyAndClose(picture, opened -> resize(opened, unrotatedTarget));
+        picture = applyAndClose(picture, opened -> withPngGammaProfile(opened, file, type));
+        picture = applyAndClose(picture, this::toSrgb);
+        picture = inMemory(applyAndClose(picture, VipsImage::upright));
         picture.removeMetadata();
         return picture;
     }
@@ -55,8 +55,8 @@ final class VipsDecoder {
         if (!picture.hasAlpha()) {
             return inMemory(picture.resized(target));
         }
-        VipsImage dark = then(picture.premultiplied(), opened -> opened.resized(target));
-        return inMemory(then(dark, VipsImage::unpremultiplied));
+        VipsImage dark = applyAndClose(picture.premultiplied(), opened -> opened.resized(target));
+        return inMemory(applyAndClose(dark, VipsImage::unpremultiplied));
     }
 
     private static String options(FileType type, PictureSize whole, PictureSize target) {
@@ -64,7 +64,7 @@ final class VipsDecoder {
             return OPTIONS;
         }
         int shrink = 8;
-        while (shrink > 1 && whole.width() / shrink < target.width() * SPARE) {
+        while (shrink > 1 && whole.width() / shrink < target.width() * OVERSAMPLING) {
             shrink /= 2;
         }
         return OPTIONS + ",shrink=" + shrink;
@@ -72,17 +72,17 @@ final class VipsDecoder {
 
     private static VipsImage eightBits(VipsImage picture) {
         return switch (picture.colourSpace()) {
-            case GREY_16_BITS -> picture.in(ColourSpace.GREY);
-            case SRGB_16_BITS, OTHER -> picture.in(ColourSpace.SRGB);
-            case GREY, SRGB, CMYK -> picture.in(picture.colourSpace());
+            case GREY_16_BITS -> picture.inColourSpace(ColourSpace.GREY);
+            case SRGB_16_BITS, OTHER -> picture.inColourSpace(ColourSpace.SRGB);
+            case GREY, SRGB, CMYK -> picture.inColourSpace(picture.colourSpace());
         };
     }
 
     /** Adds a profile built from a PNG's gAMA and cHRM chunks, which libvips ignores. */
-    private static VipsImage described(VipsImage picture, MemorySegment file, FileType type) {
+    private static VipsImage withPngGammaProfile(VipsImage picture, MemorySegment file, FileType type) {
         return Optional.of(file.asByteBuffer())
                 .filter(content -> type == FileType.PNG)
-                .flatMap(ColourProfile::ofNumbersInPng)
+                .flatMap(ColourProfile::ofPngGamma)
                 .map(picture::withProfile)
                 .orElseGet(picture::inMemory);
     }
@@ -91,7 +91,7 @@ final class VipsDecoder {
         if (picture.colourSpace() == ColourSpace.CMYK) {
             return inMemory(picture.convertedToSrgb("cmyk"));
         }
-        if (picture.hasProfile() && !SrgbProfile.is(vips, picture.profile())) {
+        if (picture.hasProfile() && !SrgbProfile.isSrgb(vips, picture.profile())) {
             try {
                 VipsImage converted = inMemory(picture.convertedToSrgb("srgb"));
                 if (converted.bands() == (picture.hasAlpha() ? 4 : 3)) {
@@ -103,15 +103,15 @@ final class VipsDecoder {
                 // A broken profile. Browsers ignore it too.
             }
         }
-        return picture.in(ColourSpace.SRGB);
+        return picture.inColourSpace(ColourSpace.SRGB);
     }
 
     private static VipsImage inMemory(VipsImage picture) {
-        return then(picture, VipsImage::inMemory);
+        return applyAndClose(picture, VipsImage::inMemory);
     }
 
     /** Applies an operation and closes its input. */
-    private static VipsImage then(VipsImage picture, Function<VipsImage, VipsImage> operation) {
+    private static VipsImage applyAndClose(VipsImage picture, Function<VipsImage, VipsImage> operation) {
         try (picture) {
             return operation.apply(picture);
         }

@@ -37,7 +37,7 @@ final class VipsImage implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             String function = "vips_image_new_from_buffer";
             MemorySegment text = arena.allocateFrom(options);
-            return image(vips, vips.address(function, 3, file, file.byteSize(), text, NULL));
+            return image(vips, vips.callForPointer(function, 3, file, file.byteSize(), text, NULL));
         }
     }
 
@@ -46,7 +46,7 @@ final class VipsImage implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, values);
             Object[] arguments = {bytes, bytes.byteSize(), values.length / 3, 1, 3, UNSIGNED_BYTES};
-            return image(vips, vips.address("vips_image_new_from_memory_copy", 6, arguments));
+            return image(vips, vips.callForPointer("vips_image_new_from_memory_copy", 6, arguments));
         }
     }
 
@@ -75,7 +75,7 @@ final class VipsImage implements AutoCloseable {
     boolean hasProfile() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(PROFILE);
-            return vips.address("vips_image_get_typeof", 2, image, name).address() != 0;
+            return vips.callForPointer("vips_image_get_typeof", 2, image, name).address() != 0;
         }
     }
 
@@ -92,7 +92,7 @@ final class VipsImage implements AutoCloseable {
 
     /** The picture as RGB with {@code profile} attached, but not applied. */
     VipsImage withProfile(byte[] profile) {
-        VipsImage described = in(ColourSpace.SRGB);
+        VipsImage described = inColourSpace(ColourSpace.SRGB);
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(PROFILE);
             MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, profile);
@@ -110,13 +110,13 @@ final class VipsImage implements AutoCloseable {
         return ColourSpace.of(vips.call("vips_image_get_interpretation", 1, image));
     }
 
-    VipsImage in(ColourSpace space) {
+    VipsImage inColourSpace(ColourSpace space) {
         return apply("vips_colourspace", 3, space.number());
     }
 
-    /** Converts to sRGB from the embedded profile, or else from {@code otherwise}. */
-    VipsImage convertedToSrgb(String otherwise) {
-        return apply("vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", otherwise);
+    /** Converts to sRGB from the embedded profile, or else from {@code fallbackProfile}. */
+    VipsImage convertedToSrgb(String fallbackProfile) {
+        return apply("vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", fallbackProfile);
     }
 
     VipsImage upright() {
@@ -144,7 +144,7 @@ final class VipsImage implements AutoCloseable {
     VipsImage onWhite() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment values = arena.allocateFrom(JAVA_DOUBLE, 255, 255, 255);
-            MemorySegment white = vips.address("vips_array_double_new", 2, values, 3);
+            MemorySegment white = vips.callForPointer("vips_array_double_new", 2, values, 3);
             try {
                 return apply("vips_flatten", 2, "background", white);
             } finally {
@@ -155,7 +155,7 @@ final class VipsImage implements AutoCloseable {
 
     /** Computes all pixels now, once. Otherwise each use computes them again. */
     VipsImage inMemory() {
-        return image(vips, vips.address("vips_image_copy_memory", 1, image));
+        return image(vips, vips.callForPointer("vips_image_copy_memory", 1, image));
     }
 
     /**
@@ -163,7 +163,7 @@ final class VipsImage implements AutoCloseable {
      * metadata to WebP. Call only on an unshared picture from {@link #inMemory}.
      */
     void removeMetadata() {
-        MemorySegment names = vips.address("vips_image_get_fields", 1, image);
+        MemorySegment names = vips.callForPointer("vips_image_get_fields", 1, image);
         MemorySegment list = names.reinterpret(MAX_FIELDS * ADDRESS.byteSize());
         for (long i = 0; list.getAtIndex(ADDRESS, i).address() != 0; i++) {
             // Built-in fields such as width and height are not affected.
@@ -179,7 +179,7 @@ final class VipsImage implements AutoCloseable {
             MemorySegment length = arena.allocate(JAVA_LONG);
             Object[] options = {"Q", quality, "strip", 1, option, value};
             check(vips, call(function, 3, arena, Stream.of(image, bytes, length), options));
-            return take(bytes.get(ADDRESS, 0), length.get(JAVA_LONG, 0));
+            return copyAndFree(bytes.get(ADDRESS, 0), length.get(JAVA_LONG, 0));
         }
     }
 
@@ -187,9 +187,9 @@ final class VipsImage implements AutoCloseable {
     byte[] pixels() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment length = arena.allocate(JAVA_LONG);
-            MemorySegment bytes = vips.address("vips_image_write_to_memory", 2, image, length);
+            MemorySegment bytes = vips.callForPointer("vips_image_write_to_memory", 2, image, length);
             check(vips, bytes.address() == 0 ? -1 : 0);
-            return take(bytes, length.get(JAVA_LONG, 0));
+            return copyAndFree(bytes, length.get(JAVA_LONG, 0));
         }
     }
 
@@ -215,7 +215,7 @@ final class VipsImage implements AutoCloseable {
         return vips.call(function, fixed, Stream.concat(all, Stream.of(NULL)).toArray());
     }
 
-    private byte[] take(MemorySegment bytes, long length) {
+    private byte[] copyAndFree(MemorySegment bytes, long length) {
         byte[] taken = bytes.reinterpret(length).toArray(JAVA_BYTE);
         vips.run("g_free", bytes);
         return taken;
@@ -228,7 +228,7 @@ final class VipsImage implements AutoCloseable {
 
     private static void check(NativeLibrary vips, int status) {
         if (status != 0) {
-            String message = vips.address("vips_error_buffer", 0).reinterpret(4096).getString(0);
+            String message = vips.callForPointer("vips_error_buffer", 0).reinterpret(4096).getString(0);
             vips.run("vips_error_clear");
             throw new RefusedException(PictureRefusal.DAMAGED, message.strip());
         }

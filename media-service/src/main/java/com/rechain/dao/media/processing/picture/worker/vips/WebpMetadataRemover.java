@@ -13,7 +13,7 @@ final class WebpMetadataRemover {
             Set.of(0x46495845, 0x20504d58, 0x50434349); // "EXIF", "XMP " and "ICCP"
 
     /** The VP8X flag bits that announce metadata. */
-    private static final int ANNOUNCED = 0x2c;
+    private static final int METADATA_FLAGS = 0x2c;
 
     private WebpMetadataRemover() {}
 
@@ -30,7 +30,7 @@ final class WebpMetadataRemover {
                 int start = to.position();
                 to.put(webp, at, next - at);
                 if (type == EXTENDED) {
-                    to.put(start + 8, (byte) (webp[at + 8] & ~ANNOUNCED));
+                    to.put(start + 8, (byte) (webp[at + 8] & ~METADATA_FLAGS));
                 }
             }
             at = next;

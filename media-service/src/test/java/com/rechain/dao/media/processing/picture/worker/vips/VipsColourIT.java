@@ -51,10 +51,10 @@ class VipsColourIT extends ColourTest {
         NativeLibrary vips = NativeLibrary.load(VipsEncoder.LIBRARY);
         byte[] linear = ICC_Profile.getInstance(ColorSpace.CS_LINEAR_RGB).getData();
 
-        assertThat(SrgbProfile.is(vips, TestProfiles.srgb())).isTrue();
-        assertThat(SrgbProfile.is(vips, TestProfiles.displayP3())).isFalse();
-        assertThat(SrgbProfile.is(vips, linear)).isFalse();
-        assertThat(SrgbProfile.is(vips, TestProfiles.linearGrey())).isFalse();
+        assertThat(SrgbProfile.isSrgb(vips, TestProfiles.srgb())).isTrue();
+        assertThat(SrgbProfile.isSrgb(vips, TestProfiles.displayP3())).isFalse();
+        assertThat(SrgbProfile.isSrgb(vips, linear)).isFalse();
+        assertThat(SrgbProfile.isSrgb(vips, TestProfiles.linearGrey())).isFalse();
     }
 
     /** Programs write the numbers of sRGB with small differences. */

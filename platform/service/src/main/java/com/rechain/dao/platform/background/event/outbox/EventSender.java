@@ -64,7 +64,7 @@ public class EventSender {
     void send(List<OutboxMessage> batch) throws NotSent, InterruptedException {
         try {
             KafkaProducer<String, String> kafka = producer();
-            List<Future<RecordMetadata>> sent = inOrder(batch, message -> send(kafka, message));
+            List<Future<RecordMetadata>> sent = sendInOrder(batch, message -> send(kafka, message));
             long end = System.nanoTime() + config.sendTimeout().toNanos();
             for (Future<RecordMetadata> acknowledgement : sent) {
                 acknowledgement.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -79,7 +79,7 @@ public class EventSender {
     }
 
     /** Sends nothing after a message that failed at once: the later ones would overtake it. */
-    static <M> List<Future<RecordMetadata>> inOrder(
+    static <M> List<Future<RecordMetadata>> sendInOrder(
             List<M> batch, Function<M, Future<RecordMetadata>> sender)
             throws ExecutionException, InterruptedException {
         List<Future<RecordMetadata>> sent = new ArrayList<>(batch.size());
@@ -98,7 +98,7 @@ public class EventSender {
     private Future<RecordMetadata> send(
             KafkaProducer<String, String> kafka, OutboxMessage message) {
         TraceStep step = tracing.resume(message.type(), SpanKind.PRODUCER, message.traceparent());
-        step.note("messaging.system", "kafka");
+        step.setAttribute("messaging.system", "kafka");
         String traceparent =
                 step.trace().map(TraceContext::traceparent).orElse(message.traceparent());
         return kafka.send(

@@ -66,7 +66,7 @@ public class Outbox {
         }
         Appended fresh = new Appended(new ArrayList<>());
         transaction.putResource(Appended.class, fresh);
-        AfterCommit.run(() -> relay.committed(fresh.messages()));
+        AfterCommit.run(() -> relay.onCommit(fresh.messages()));
         return fresh.messages();
     }
 
@@ -76,8 +76,8 @@ public class Outbox {
      * Notifies the relay of events that were inserted directly, so that its next round looks for
      * them.
      */
-    public void inserted() {
-        relay.expect();
+    public void notifyInserted() {
+        relay.requestPoll();
     }
 
     /** Creates the message without storing it, for writers that insert batches over plain JDBC. */

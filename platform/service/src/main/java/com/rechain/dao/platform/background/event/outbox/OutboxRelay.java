@@ -56,13 +56,13 @@ public class OutboxRelay {
     }
 
     /** Wakes the relays for events that this process has just committed. */
-    void committed(List<OutboxMessage> messages) {
+    void onCommit(List<OutboxMessage> messages) {
         relays.forEach(relay -> relay.committed(messages));
     }
 
     /** Makes the relays query the outbox table in their next round. */
-    void expect() {
-        relays.forEach(ShardRelay::expect);
+    void requestPoll() {
+        relays.forEach(ShardRelay::requestPoll);
     }
 
     /**

@@ -107,7 +107,7 @@ public final class OutboxRows {
     /** Whether there are events in this part of the outbox. */
     static boolean any(Connection connection, int part, int parts) throws SQLException {
         try (PreparedStatement select =
-                        connection.prepareStatement(ANY.formatted(slots(part, parts)));
+                        connection.prepareStatement(ANY.formatted(laneCondition(part, parts)));
                 ResultSet row = select.executeQuery()) {
             return row.next();
         }
@@ -118,7 +118,7 @@ public final class OutboxRows {
             throws SQLException {
         List<Waiting> rows = new ArrayList<>();
         try (PreparedStatement select =
-                connection.prepareStatement(OLDEST.formatted(slots(part, parts)))) {
+                connection.prepareStatement(OLDEST.formatted(laneCondition(part, parts)))) {
             select.setInt(1, limit);
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
@@ -130,7 +130,7 @@ public final class OutboxRows {
     }
 
     /** The WHERE clause of a part. A single part needs none, so the order's index is enough. */
-    private static String slots(int part, int parts) {
+    private static String laneCondition(int part, int parts) {
         return parts == 1 ? "" : " WHERE lane IN " + ShardSlot.list(part, parts);
     }
 

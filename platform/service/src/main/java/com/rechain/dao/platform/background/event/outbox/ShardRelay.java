@@ -28,9 +28,9 @@ final class ShardRelay implements Runnable {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
     /** After a smaller batch than this, the relay waits longer so that the next one fills up. */
-    private static final int FEW = 100;
+    private static final int SMALL_BATCH = 100;
 
-    private static final int LONGER = 5;
+    private static final int SLOW_POLL_FACTOR = 5;
 
     /** The number of rounds between two searches for events of crashed instances. */
     private static final int IDLE_ROUNDS = 4;
@@ -45,10 +45,10 @@ final class ShardRelay implements Runnable {
     private final RelayMetrics metrics;
     private final Semaphore work = new Semaphore(0);
 
-    private final BlockingQueue<OutboxMessage> own;
-    private final AtomicBoolean expected = new AtomicBoolean(true);
+    private final BlockingQueue<OutboxMessage> ownMessages;
+    private final AtomicBoolean pollRequested = new AtomicBoolean(true);
     private int idleRounds;
-    private boolean metLease;
+    private boolean leaseWasTaken;
     private volatile boolean stopping;
     private volatile double oldestAgeSeconds;
 
@@ -66,18 +66,18 @@ final class ShardRelay implements Runnable {
         this.sender = sender;
         this.config = config;
         this.metrics = metrics;
-        own = new ArrayBlockingQueue<>(config.batchSize());
+        ownMessages = new ArrayBlockingQueue<>(config.batchSize());
     }
 
     void committed(List<OutboxMessage> messages) {
-        if (config.relays() > 1 || !messages.stream().allMatch(own::offer)) {
-            expect();
+        if (config.relays() > 1 || !messages.stream().allMatch(ownMessages::offer)) {
+            requestPoll();
         }
         work.release();
     }
 
-    void expect() {
-        expected.set(true);
+    void requestPoll() {
+        pollRequested.set(true);
     }
 
     void stop() {
@@ -94,38 +94,38 @@ final class ShardRelay implements Runnable {
     public void run() {
         while (!stopping) {
             try {
-                metLease = false;
+                leaseWasTaken = false;
                 int count = relayDue();
                 if (count < config.batchSize()) {
-                    rest(config.pollEvery().multipliedBy(count < FEW && !metLease ? LONGER : 1));
+                    awaitWork(config.pollEvery().multipliedBy(count < SMALL_BATCH && !leaseWasTaken ? SLOW_POLL_FACTOR : 1));
                 }
             } catch (SQLException | EventSender.NotSent e) {
-                expect();
+                requestPoll();
                 LOG.warnf("Failed to relay outbox events; will retry: %s", e.getMessage());
-                rest(PAUSE_AFTER_FAILURE);
+                awaitWork(PAUSE_AFTER_FAILURE);
             } catch (InterruptedException _) {
                 return;
             } catch (RuntimeException e) {
-                expect();
+                requestPoll();
                 LOG.error("Failed to relay outbox events; will retry", e);
-                rest(PAUSE_AFTER_FAILURE);
+                awaitWork(PAUSE_AFTER_FAILURE);
             }
         }
     }
 
     private int relayDue() throws SQLException, EventSender.NotSent, InterruptedException {
         List<OutboxMessage> messages = new ArrayList<>();
-        own.drainTo(messages);
+        ownMessages.drainTo(messages);
         boolean mustLook =
-                expected.getAndSet(false) || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
+                pollRequested.getAndSet(false) || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
         if (!mustLook && (messages.isEmpty() || relayOwn(messages))) {
             return messages.size();
         }
         idleRounds = 0;
         int count = relayBatch();
-        if (count >= config.batchSize() || metLease) {
+        if (count >= config.batchSize() || leaseWasTaken) {
             // More events are waiting, or the other instance may not have seen ours.
-            expect();
+            requestPoll();
         }
         return count;
     }
@@ -157,7 +157,7 @@ final class ShardRelay implements Runnable {
             connection.setAutoCommit(false);
             boolean committed = false;
             try {
-                int count = holdsLease(connection) ? relayBatch(connection) : relayNothing();
+                int count = tryLockLease(connection) ? relayBatch(connection) : relayNothing();
                 connection.commit();
                 committed = true;
                 return count;
@@ -191,12 +191,12 @@ final class ShardRelay implements Runnable {
 
     /** Another instance has the lease: it relays this part and reports how old its events are. */
     private int relayNothing() {
-        metLease = true;
+        leaseWasTaken = true;
         oldestAgeSeconds = 0;
         return 0;
     }
 
-    private boolean holdsLease(Connection connection) throws SQLException {
+    private boolean tryLockLease(Connection connection) throws SQLException {
         try (PreparedStatement lease = connection.prepareStatement(LEASE)) {
             lease.setInt(1, part);
             try (ResultSet row = lease.executeQuery()) {
@@ -209,7 +209,7 @@ final class ShardRelay implements Runnable {
         return Duration.between(message.occurredAt(), Instant.now()).toMillis() / 1e3;
     }
 
-    private void rest(Duration atMost) {
+    private void awaitWork(Duration atMost) {
         try {
             if (work.tryAcquire(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
                 work.drainPermits();

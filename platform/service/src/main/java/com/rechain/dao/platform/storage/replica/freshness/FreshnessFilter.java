@@ -49,7 +49,7 @@ public class FreshnessFilter implements ContainerResponseFilter {
                     .putSingle(FreshnessToken.HEADER, FreshnessToken.of(service, committed));
             freshness
                     .caller()
-                    .map(caller -> writes.note(caller, committed))
+                    .map(caller -> writes.recordWrite(caller, committed))
                     .filter(_ -> BlockingOperationControl.isBlockingAllowed())
                     .ifPresent(CompletableFuture::join);
         }

@@ -44,7 +44,7 @@ public class OwnWrites implements AnnouncementListener {
     private final Announcements announcements;
     private final PrimaryTime time;
     private final long keptMicros;
-    private final CallBatcher<String, Boolean> telling = new CallBatcher<>(this::tell);
+    private final CallBatcher<String, Boolean> announceBatcher = new CallBatcher<>(this::announce);
 
     /** The time of the latest write that was evicted from the local cache. */
     private final AtomicLong dropped = new AtomicLong();
@@ -75,24 +75,24 @@ public class OwnWrites implements AnnouncementListener {
      * Records that {@code caller} has just written something. Only needed for requests without an
      * access token, such as signing in; all others are recorded automatically.
      */
-    public void note(UUID caller) {
-        note(caller, time.latest()).join();
+    public void recordWrite(UUID caller) {
+        recordWrite(caller, time.latest()).join();
     }
 
     /**
      * Records a write by {@code caller} that was committed before {@code micros}.
      * @return completes when no instance can serve the caller older data
      */
-    public CompletableFuture<?> note(UUID caller, long micros) {
+    public CompletableFuture<?> recordWrite(UUID caller, long micros) {
         inProcess.asMap().merge(caller, micros, Math::max);
-        CompletableFuture<Boolean> stored = inRedis.note(caller, micros);
+        CompletableFuture<Boolean> stored = inRedis.store(caller, micros);
         return announcements.hasPeers()
-                ? CompletableFuture.allOf(stored, telling.ask(WROTE + caller + " " + micros))
+                ? CompletableFuture.allOf(stored, announceBatcher.ask(WROTE + caller + " " + micros))
                 : CompletableFuture.completedFuture(true);
     }
 
     @Override
-    public void heard(String announcement) {
+    public void onAnnouncement(String announcement) {
         if (announcement.startsWith(WROTE)) {
             String[] parts = announcement.split(" ", 3);
             inProcess.asMap().merge(UUID.fromString(parts[1]), Long.parseLong(parts[2]), Math::max);
@@ -128,9 +128,9 @@ public class OwnWrites implements AnnouncementListener {
         return Objects.requireNonNullElse(inProcess.getIfPresent(caller), 0L);
     }
 
-    private CompletableFuture<List<Boolean>> tell(List<String> writes) {
+    private CompletableFuture<List<Boolean>> announce(List<String> writes) {
         return announcements
-                .tell(Audience.SERVICE, writes)
+                .announce(Audience.SERVICE, writes)
                 .thenApply(heard -> Collections.nCopies(writes.size(), heard));
     }
 }

@@ -21,12 +21,12 @@ public class PublicResponsesFilter implements ContainerResponseFilter {
      * An immutable response, such as a picture under its key, depends neither on callers nor on
      * time.
      */
-    private static final String IS_FOR_EVER = "immutable";
+    private static final String IMMUTABLE = "immutable";
 
     @Override
     public void filter(ContainerRequestContext request, ContainerResponseContext response) {
         String declared = response.getHeaderString(HttpHeaders.CACHE_CONTROL);
-        if (declared == null || !declared.startsWith("public") || declared.contains(IS_FOR_EVER)) {
+        if (declared == null || !declared.startsWith("public") || declared.contains(IMMUTABLE)) {
             return;
         }
         if (request.getHeaders().containsKey(HttpHeaders.AUTHORIZATION)) {

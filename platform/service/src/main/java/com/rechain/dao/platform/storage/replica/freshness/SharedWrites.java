@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /** Stores in Redis when each caller last wrote, so that all instances know it. */
 final class SharedWrites {
     // Times are compared as text of equal length, because Lua's numbers may not be exact.
-    private static final String NOTE =
+    private static final String STORE_SCRIPT =
             """
             for i, key in ipairs(KEYS) do
                 local known = redis.call('GET', key)
@@ -28,8 +28,8 @@ final class SharedWrites {
     private final BestEffortRedis redis;
     private final String prefix;
     private final Duration kept;
-    private final CallBatcher<Write, Boolean> notes = new CallBatcher<>(this::note);
-    private final CallBatcher<UUID, LastWrite> questions = new CallBatcher<>(this::find);
+    private final CallBatcher<Write, Boolean> storeBatcher = new CallBatcher<>(this::store);
+    private final CallBatcher<UUID, LastWrite> lookupBatcher = new CallBatcher<>(this::find);
 
     SharedWrites(BestEffortRedis redis, String service, Duration kept) {
         this.redis = redis;
@@ -41,17 +41,17 @@ final class SharedWrites {
     private record Write(UUID caller, long micros) {}
 
     /** Stores the time of a caller's write. Completes with whether Redis has stored it. */
-    CompletableFuture<Boolean> note(UUID caller, long micros) {
-        return notes.ask(new Write(caller, micros));
+    CompletableFuture<Boolean> store(UUID caller, long micros) {
+        return storeBatcher.ask(new Write(caller, micros));
     }
 
     /** The last write of {@code caller}, according to Redis. */
     CompletableFuture<LastWrite> find(UUID caller) {
-        return questions.ask(caller);
+        return lookupBatcher.ask(caller);
     }
 
-    private CompletableFuture<List<Boolean>> note(List<Write> writes) {
-        Request request = Request.cmd(Command.EVAL).arg(NOTE).arg(writes.size());
+    private CompletableFuture<List<Boolean>> store(List<Write> writes) {
+        Request request = Request.cmd(Command.EVAL).arg(STORE_SCRIPT).arg(writes.size());
         writes.forEach(write -> request.arg(prefix + write.caller()));
         request.arg(kept.toMillis());
         writes.forEach(write -> request.arg(String.format(Locale.ROOT, "%016d", write.micros())));

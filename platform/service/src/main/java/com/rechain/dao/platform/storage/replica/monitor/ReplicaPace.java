@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class ReplicaPace {
     /** The maximum wait. A replica that lags more has stopped, and is not waited for. */
-    private static final Duration LONGEST = Duration.ofSeconds(8);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(8);
 
     private final HeartbeatMonitor monitor;
     private final ReplicaConfig config;
@@ -23,7 +23,7 @@ public class ReplicaPace {
 
     /** Waits until the replica has applied the latest heartbeat, for eight seconds at most. */
     public void awaitReplica() {
-        long end = System.nanoTime() + LONGEST.toNanos();
+        long end = System.nanoTime() + MAX_WAIT.toNanos();
         while (isCatchingUp()
                 && System.nanoTime() < end
                 && !Thread.currentThread().isInterrupted()) {
@@ -35,6 +35,6 @@ public class ReplicaPace {
         ReplicaState state = monitor.state();
         return state.reachable()
                 && state.lagMicros() > 0
-                && state.lagMicros() < LONGEST.toNanos() / 1_000;
+                && state.lagMicros() < MAX_WAIT.toNanos() / 1_000;
     }
 }

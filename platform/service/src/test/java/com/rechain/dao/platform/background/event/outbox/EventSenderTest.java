@@ -16,7 +16,7 @@ class EventSenderTest {
         List<Integer> tried = new ArrayList<>();
 
         assertThatThrownBy(() ->
-                        EventSender.inOrder(
+                        EventSender.sendInOrder(
                                 List.of(0, 1, 2),
                                 number -> {
                                     tried.add(number);

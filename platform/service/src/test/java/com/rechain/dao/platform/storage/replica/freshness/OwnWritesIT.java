@@ -70,8 +70,8 @@ class OwnWritesIT {
 
     @Test
     void theLatestWriteCountsInAnyOrder() {
-        anotherInstance().note(ada, 2_000_000_000_000_002L).join();
-        anotherInstance().note(ada, 2_000_000_000_000_001L).join();
+        anotherInstance().recordWrite(ada, 2_000_000_000_000_002L).join();
+        anotherInstance().recordWrite(ada, 2_000_000_000_000_001L).join();
 
         assertThat(anotherInstance().of(ada).micros()).isEqualTo(2_000_000_000_000_002L);
     }

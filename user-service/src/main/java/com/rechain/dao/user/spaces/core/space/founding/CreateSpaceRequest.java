@@ -111,7 +111,7 @@ public record CreateSpaceRequest(
                 name,
                 about == null ? "" : about,
                 visibility == null ? Visibility.PUBLIC : visibility,
-                joining == null ? usualJoining() : joining,
+                joining == null ? defaultJoining() : joining,
                 Boolean.TRUE.equals(joinWithoutWeight),
                 true,
                 template,
@@ -124,7 +124,7 @@ public record CreateSpaceRequest(
                 null);
     }
 
-    private Joining usualJoining() {
+    private Joining defaultJoining() {
         return template == null ? Joining.OPEN : template.terms().joining();
     }
 }

@@ -50,14 +50,14 @@ public class DirectoryReads {
         return page(reads.read(c -> select.list(c, DirectoryReads::ranked)), limit);
     }
 
-    Versioned<Page<SpaceView>> firstPage(long required) {
+    Versioned<Page<SpaceView>> firstPage(long minVersion) {
         Sql select = select(SpaceFilter.ALL, PageLimit.DEFAULT + 1, null);
         return reads.read(
-                required, c -> page(select.list(c, DirectoryReads::ranked), PageLimit.DEFAULT));
+                minVersion, c -> page(select.list(c, DirectoryReads::ranked), PageLimit.DEFAULT));
     }
 
-    Versioned<ShowcaseView> showcase(long required) {
-        return reads.read(required, DirectoryReads::readShowcase);
+    Versioned<ShowcaseView> showcase(long minVersion) {
+        return reads.read(minVersion, DirectoryReads::readShowcase);
     }
 
     private static ShowcaseView readShowcase(Connection connection) throws SQLException {

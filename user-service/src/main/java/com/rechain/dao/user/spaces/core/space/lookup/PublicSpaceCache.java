@@ -92,7 +92,7 @@ public class PublicSpaceCache {
     }
 
     private Versioned<Optional<PreparedResponse>> load(SpaceKey key, long required) {
-        Versioned<Optional<SpaceView>> space = reads.open(key, required);
+        Versioned<Optional<SpaceView>> space = reads.findNonPrivate(key, required);
         return new Versioned<>(space.version(), space.value().map(this::response));
     }
 

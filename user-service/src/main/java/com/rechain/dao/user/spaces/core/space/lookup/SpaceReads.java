@@ -77,20 +77,20 @@ public class SpaceReads {
     }
 
     /** The space unless it is private, including every commit up to {@code required}. */
-    Versioned<Optional<SpaceView>> open(SpaceKey key, long required) {
+    Versioned<Optional<SpaceView>> findNonPrivate(SpaceKey key, long required) {
         return find(required, key, ANONYMOUS);
     }
 
-    private Versioned<Optional<SpaceView>> find(long required, SpaceKey key, UUID who) {
+    private Versioned<Optional<SpaceView>> find(long required, SpaceKey key, UUID viewer) {
         return switch (key) {
             case SpaceKey.ById(UUID id) ->
                     reads.read(
                             required,
-                            c -> Sql.of(BY_ID).with(id).with(who).first(c, SpaceReads::view));
+                            c -> Sql.of(BY_ID).with(id).with(viewer).first(c, SpaceReads::view));
             case SpaceKey.BySlug(String slug) ->
                     reads.read(
                             required,
-                            c -> Sql.of(BY_SLUG).with(slug).with(who).first(c, SpaceReads::view));
+                            c -> Sql.of(BY_SLUG).with(slug).with(viewer).first(c, SpaceReads::view));
             case SpaceKey.Invalid() -> new Versioned<>(0, Optional.empty());
         };
     }

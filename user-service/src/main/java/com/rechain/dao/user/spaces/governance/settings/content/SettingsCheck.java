@@ -60,7 +60,7 @@ public class SettingsCheck {
 
     /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
     public Optional<Problem> refuse(UUID spaceId, Settings wanted) {
-        return rules(wanted).or(() -> quorum(spaceId, wanted)).or(() -> usable(spaceId, wanted));
+        return rules(wanted).or(() -> checkQuorum(spaceId, wanted)).or(() -> checkUsable(spaceId, wanted));
     }
 
     private SettingsPolicy policy(Settings settings) {
@@ -96,7 +96,7 @@ public class SettingsCheck {
     }
 
     /** Requires a quorum in spaces from a template. A missing one is 0: one ballot decides. */
-    private Optional<Problem> quorum(UUID spaceId, Settings wanted) {
+    private Optional<Problem> checkQuorum(UUID spaceId, Settings wanted) {
         Map<String, Object> rules = wanted.defaultRules();
         if (rules != null && (rules.containsKey("quorum") || rules.containsKey("preset"))) {
             return Optional.empty();
@@ -125,7 +125,7 @@ public class SettingsCheck {
     }
 
     /** Checks that a member can still publish a proposal, with actions if onlyByProposal. */
-    private Optional<Problem> usable(UUID spaceId, Settings wanted) {
+    private Optional<Problem> checkUsable(UUID spaceId, Settings wanted) {
         Optional<Problem> lockout = policy(wanted).refuseLockout(wanted);
         if (lockout.isPresent()) {
             return lockout;
@@ -144,14 +144,14 @@ public class SettingsCheck {
 
     /** Authors cannot sign their own proposals, so an author with a signing role does not count. */
     private boolean canSign(UUID spaceId, Settings wanted) {
-        Settings.SignOffs asked = wanted.signOffs();
-        if (asked.count() == 0) {
+        Settings.SignOffs signOffs = wanted.signOffs();
+        if (signOffs.count() == 0) {
             return true;
         }
-        int signers = signers(spaceId, asked.role(), asked.count() + 1);
-        return signers > asked.count()
-                || (signers == asked.count()
-                        && hasAuthor(spaceId, wanted, role -> !role.isAtLeast(asked.role())));
+        int signers = signers(spaceId, signOffs.role(), signOffs.count() + 1);
+        return signers > signOffs.count()
+                || (signers == signOffs.count()
+                        && hasAuthor(spaceId, wanted, role -> !role.isAtLeast(signOffs.role())));
     }
 
     /**
@@ -164,21 +164,21 @@ public class SettingsCheck {
         return roles(which).stream()
                 .filter(role -> proposing.admits(role, wanted.onlyByProposal()))
                 .anyMatch(role ->
-                        policy.hasAuthor(wanted, role, least -> hasMember(spaceId, role, least)));
+                        policy.hasAuthor(wanted, role, min -> hasMember(spaceId, role, min)));
     }
 
-    private boolean hasMember(UUID spaceId, SpaceRole role, BigInteger least) {
-        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(least);
+    private boolean hasMember(UUID spaceId, SpaceRole role, BigInteger min) {
+        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(min);
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
 
     /** Counts the members who may sign, stopping at the given maximum. */
-    private int signers(UUID spaceId, SpaceRole least, int most) {
-        List<SpaceRole> roles = roles(role -> role.isAtLeast(least));
+    private int signers(UUID spaceId, SpaceRole min, int max) {
+        List<SpaceRole> roles = roles(role -> role.isAtLeast(min));
         String placeholders = String.join(", ", Collections.nCopies(roles.size(), "?"));
         Sql signers = Sql.of(SIGNERS.formatted(placeholders)).with(spaceId);
         roles.forEach(signers::with);
-        return primary.call(c -> signers.with(most).list(c, _ -> 1)).size();
+        return primary.call(c -> signers.with(max).list(c, _ -> 1)).size();
     }
 
     private static List<SpaceRole> roles(Predicate<SpaceRole> which) {

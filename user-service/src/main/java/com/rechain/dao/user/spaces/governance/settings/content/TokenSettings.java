@@ -77,15 +77,15 @@ public record TokenSettings(
 
     /** Returns the first error that prevents these settings from replacing {@code present}. */
     public Optional<FieldError> faultAfter(TokenSettings present) {
-        return fixed("chainId", chainId, present.chainId)
-                .or(() -> fixed("contract", contract, present.contract))
-                .or(() -> fixed("decimals", decimals, present.decimals))
-                .or(() -> fixed("weightDecimals", weightDecimals, present.weightDecimals))
-                .or(() -> fixed("leadSeconds", leadSeconds, present.leadSeconds))
+        return checkUnchanged("chainId", chainId, present.chainId)
+                .or(() -> checkUnchanged("contract", contract, present.contract))
+                .or(() -> checkUnchanged("decimals", decimals, present.decimals))
+                .or(() -> checkUnchanged("weightDecimals", weightDecimals, present.weightDecimals))
+                .or(() -> checkUnchanged("leadSeconds", leadSeconds, present.leadSeconds))
                 .or(this::malformedAddress);
     }
 
-    private static Optional<FieldError> fixed(String field, String wanted, String present) {
+    private static Optional<FieldError> checkUnchanged(String field, String wanted, String present) {
         return wanted.equalsIgnoreCase(present)
                 ? Optional.empty()
                 : Optional.of(

@@ -24,7 +24,7 @@ public final class DateCell {
      * The last day that a cell can mean: 3/4/2026 may be in April, and 2026 lasts until December.
      */
     public static Optional<LocalDate> latest(String cell) {
-        String text = NumberCell.latin(Cells.shorten(cell));
+        String text = NumberCell.toLatinDigits(Cells.shorten(cell));
         Matcher date = YEAR_FIRST.matcher(text);
         if (date.matches()) {
             return day(part(date, 1), part(date, 2), part(date, 3));
@@ -46,7 +46,7 @@ public final class DateCell {
                 .orElse(0);
     }
 
-    public static boolean isOne(String cell) {
+    public static boolean isDate(String cell) {
         return latest(cell).isPresent();
     }
 

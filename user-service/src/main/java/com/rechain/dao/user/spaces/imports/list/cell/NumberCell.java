@@ -75,7 +75,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
     }
 
     private static Matcher parts(String cell) {
-        return PARTS.matcher(cell.length() > MAX_LENGTH ? "" : latin(Cells.withoutSeparator(cell)));
+        return PARTS.matcher(cell.length() > MAX_LENGTH ? "" : toLatinDigits(Cells.withoutSeparator(cell)));
     }
 
     /**
@@ -110,7 +110,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
     }
 
     /** Whether a cell is a number with either decimal mark. */
-    public static boolean isOne(String cell) {
+    public static boolean isNumber(String cell) {
         return !of(cell, "").equals(NONE);
     }
 
@@ -150,7 +150,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
         return new BigDecimal(number.group(1).replaceAll("\\D", "") + "." + decimals);
     }
 
-    static String latin(String cell) {
+    static String toLatinDigits(String cell) {
         StringBuilder text = new StringBuilder();
         for (char c : cell.toCharArray()) {
             if (Character.isDigit(c)) {

@@ -87,7 +87,7 @@ public record PersonCell(PersonReference person, String text, String name) {
 
     /** Whether an email cell means "no address": it is empty, or says "by post" or the like. */
     public static boolean saysNone(String cell) {
-        return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isOne(cell);
+        return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isDate(cell);
     }
 
     /** Whether a cell is the id of an account. */

@@ -70,7 +70,7 @@ public record Column(
         return !longer.isEmpty()
                 && (longer.size() < sample.size() || followsWeight)
                 && longer.stream()
-                        .allMatch(hasThousands.and(row -> NumberCell.isOne(row.cell(index - 1))));
+                        .allMatch(hasThousands.and(row -> NumberCell.isNumber(row.cell(index - 1))));
     }
 
     /** The first cell, shortened; empty if there is none. */

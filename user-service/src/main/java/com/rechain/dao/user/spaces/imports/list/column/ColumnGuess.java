@@ -35,16 +35,16 @@ public final class ColumnGuess {
 
     /** Finds the person and weight columns, and optionally the name columns. */
     public ColumnMeanings forWeights(boolean withNames) {
-        person();
+        findPersonColumn();
         if (withNames) {
-            names(true);
+            findNameColumns(true);
         }
         if (!weightByHeader() && found.doubts().isEmpty()) {
             List<Column> amounts = amounts();
             if (amounts.size() == 1 && amounts.getFirst().header().isEmpty()) {
-                take(amounts.getFirst(), Meaning.WEIGHT);
+                assign(amounts.getFirst(), Meaning.WEIGHT);
             } else if (!amounts.isEmpty()) {
-                found.doubt(choices(amounts, Meaning.WEIGHT));
+                found.addDoubt(choices(amounts, Meaning.WEIGHT));
             }
         }
         return found;
@@ -52,7 +52,7 @@ public final class ColumnGuess {
 
     /** Finds the person column and all optional columns of an invitation. */
     public ColumnMeanings forInvitations(boolean guessesNames) {
-        person();
+        findPersonColumn();
         boolean hasHeader = columns.stream().anyMatch(column -> !column.header().isEmpty());
         // If a header does not mention weights, its numbers are fees, years or the like.
         List<Column> likely =
@@ -62,7 +62,7 @@ public final class ColumnGuess {
         if (!weightByHeader() && found.doubts().isEmpty() && !likely.isEmpty()) {
             List<ColumnChoice> choices = new ArrayList<>(choices(likely, Meaning.WEIGHT));
             choices.add(new ColumnChoice(0, Meaning.WEIGHT));
-            found.doubt(choices);
+            found.addDoubt(choices);
         }
         Predicate<Column> mayHaveRoles =
                 column -> column.name().meaning() == Meaning.ROLE || !hasHeader;
@@ -70,42 +70,42 @@ public final class ColumnGuess {
         decide(Meaning.ROLE, isDocumented, mayHaveRoles.and(ColumnGuess::hasOnlyRoles));
         Predicate<Column> isMessageOfApi = named(Meaning.MESSAGE, Match.API);
         decide(Meaning.MESSAGE, isMessageOfApi, named(Meaning.MESSAGE, Match.NAME));
-        names(guessesNames);
+        findNameColumns(guessesNames);
         return found;
     }
 
     /** Finds the member number among the remaining columns, and optionally the postal address. */
-    public void register(boolean withAddress) {
-        first(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
+    public void findRegisterColumns(boolean withAddress) {
+        assignFirstMatch(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
         if (withAddress) {
-            first(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
-            first(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
+            assignFirstMatch(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
+            assignFirstMatch(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
             Predicate<Column> isCountry = one -> Hint.COUNTRY.isIn(one.header());
-            first(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
-            first(Meaning.STREET, one -> one.isPostal(Hint.STREET));
-            first(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
+            assignFirstMatch(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
+            assignFirstMatch(Meaning.STREET, one -> one.isPostal(Hint.STREET));
+            assignFirstMatch(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
             Predicate<Column> followsStreet = one -> found.of(one.index() - 1) == Meaning.STREET;
-            first(Meaning.HOUSE_NUMBER, followsStreet.and(Column::isBareNumber));
+            assignFirstMatch(Meaning.HOUSE_NUMBER, followsStreet.and(Column::isBareNumber));
         }
     }
 
-    private void first(Meaning meaning, Predicate<Column> test) {
+    private void assignFirstMatch(Meaning meaning, Predicate<Column> test) {
         if (!found.isDecided(meaning)) {
-            free(test).stream().findFirst().ifPresent(column -> take(column, meaning));
+            unassigned(test).stream().findFirst().ifPresent(column -> assign(column, meaning));
         }
     }
 
-    private void names(boolean guessesNames) {
+    private void findNameColumns(boolean guessesNames) {
         // Only email lists need a name and language; accounts have their own.
         if (found.index(Meaning.EMAIL) >= 0) {
             Stream.of(Meaning.FIRST_NAME, Meaning.LAST_NAME, Meaning.NAME, Meaning.LANGUAGE)
                     .forEach(meaning ->
-                            first(meaning, column -> column.name().meaning() == meaning));
+                            assignFirstMatch(meaning, column -> column.name().meaning() == meaning));
             namesByContent(guessesNames);
         }
     }
 
-    private void person() {
+    private void findPersonColumn() {
         Predicate<Column> ids = column -> column.mostly(PersonCell::isId);
         Predicate<Column> handles = column -> column.mostly(PersonCell::isTypedHandle);
         Predicate<Column> isEmail = column -> column.name().meaning() == Meaning.EMAIL;
@@ -124,8 +124,8 @@ public final class ColumnGuess {
                         || decide(Meaning.EMAIL, one -> one.any(cell -> cell.indexOf('@') > 0))
                         || decide(Meaning.HANDLE, handles.and(column -> column.header().isEmpty()));
         // Under an unknown header, "ada" may be a name or a handle, so ask.
-        if (!decided && !free(handles).isEmpty()) {
-            found.doubt(choices(free(handles), Meaning.HANDLE));
+        if (!decided && !unassigned(handles).isEmpty()) {
+            found.addDoubt(choices(unassigned(handles), Meaning.HANDLE));
         }
     }
 
@@ -137,7 +137,7 @@ public final class ColumnGuess {
     private boolean weightByHeader() {
         // In a choir, "Stimme" has cells such as "Sopran 1".
         Predicate<String> isWord =
-                cell -> Character.isLetter(cell.charAt(0)) && !NumberCell.isOne(cell);
+                cell -> Character.isLetter(cell.charAt(0)) && !NumberCell.isNumber(cell);
         Predicate<String> isAmount = cell -> Cells.hasDigit(cell) && !isWord.test(cell);
         Predicate<Column> byName =
                 named(Meaning.WEIGHT, Match.NAME).or(this::isUnit).and(one -> one.any(isAmount));
@@ -156,7 +156,7 @@ public final class ColumnGuess {
     /** The numeric columns, except running numbers to the left of the person column. */
     private List<Column> amounts() {
         int person = found.person().map(found::index).orElse(0);
-        return free(column ->
+        return unassigned(column ->
                 column.hasAmounts(unit) && !(column.index() < person && column.countsUp()));
     }
 
@@ -183,14 +183,14 @@ public final class ColumnGuess {
         List<Column> names =
                 words.isEmpty()
                         ? namesByForm()
-                        : free(column -> column.header().isEmpty() && hasNames(column, words));
+                        : unassigned(column -> column.header().isEmpty() && hasNames(column, words));
         if (names.size() == 1) {
-            take(names.getFirst(), Meaning.NAME);
+            assign(names.getFirst(), Meaning.NAME);
         } else if (names.size() == 2) {
-            take(names.getFirst(), Meaning.FIRST_NAME);
-            take(names.getLast(), Meaning.LAST_NAME);
+            assign(names.getFirst(), Meaning.FIRST_NAME);
+            assign(names.getLast(), Meaning.LAST_NAME);
         } else if (underAnyHeader && names.isEmpty()) {
-            first(
+            assignFirstMatch(
                     Meaning.NAME,
                     one -> one.mostly(cell -> cell.length() > 2) && hasNames(one, words));
         }
@@ -198,8 +198,8 @@ public final class ColumnGuess {
 
     /** The column with the most full names, or else the first two with words. */
     private List<Column> namesByForm() {
-        List<Column> words = free(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
-        return free(column -> column.mostly(PersonCell::isName)).stream()
+        List<Column> words = unassigned(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
+        return unassigned(column -> column.mostly(PersonCell::isName)).stream()
                 .max(Comparator.comparing(column -> Set.copyOf(column.cells()).size()))
                 .map(List::of)
                 .orElse(words.subList(0, Math.min(2, words.size())));
@@ -225,24 +225,24 @@ public final class ColumnGuess {
             return true;
         }
         for (Predicate<Column> test : tests) {
-            List<Column> fitting = free(test);
+            List<Column> fitting = unassigned(test);
             if (fitting.size() == 1) {
-                take(fitting.getFirst(), meaning);
+                assign(fitting.getFirst(), meaning);
                 return true;
             }
             if (fitting.size() > 1) {
-                found.doubt(choices(fitting, meaning));
+                found.addDoubt(choices(fitting, meaning));
                 return true;
             }
         }
         return false;
     }
 
-    private List<Column> free(Predicate<Column> test) {
+    private List<Column> unassigned(Predicate<Column> test) {
         return columns.stream().filter(found::isFree).filter(test).toList();
     }
 
-    private void take(Column column, Meaning meaning) {
+    private void assign(Column column, Meaning meaning) {
         found.set(new ColumnChoice(column.index() + 1, meaning));
     }
 

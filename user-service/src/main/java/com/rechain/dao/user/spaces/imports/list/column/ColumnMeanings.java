@@ -32,7 +32,7 @@ public final class ColumnMeanings {
         columns.remove(Meaning.IGNORED);
     }
 
-    void doubt(List<ColumnChoice> choices) {
+    void addDoubt(List<ColumnChoice> choices) {
         doubts.add(choices);
     }
 

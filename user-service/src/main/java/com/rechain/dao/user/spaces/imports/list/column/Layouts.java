@@ -50,7 +50,7 @@ public final class Layouts {
                 return table;
             }
             String text =
-                    row.filled().filter(cell -> !NumberCell.isOne(cell)).findFirst().orElse("");
+                    row.filled().filter(cell -> !NumberCell.isNumber(cell)).findFirst().orElse("");
             boolean isHandle = PersonCell.isTypedHandle(text) || PersonCell.resemblesAddress(text);
             handles += text.isEmpty() || isHandle ? 1 : -1;
         }
@@ -97,7 +97,7 @@ public final class Layouts {
     }
 
     private static boolean isLot(Row row, Row owner) {
-        return !row.filled().allMatch(NumberCell::isOne)
+        return !row.filled().allMatch(NumberCell::isNumber)
                 && !row.has(Hint.TOTAL::isIn)
                 && IntStream.range(0, owner.width())
                         .allMatch(i -> owner.cell(i).isEmpty() || row.cell(i).isEmpty());

@@ -51,7 +51,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         String caption = column.caption();
         boolean hasUnit = !NumberCell.commonUnit(cells).isEmpty();
         Predicate<String> isDate =
-                cell -> DateCell.isOne(cell) && !NumberCell.isOne(cell) && !hasUnit;
+                cell -> DateCell.isDate(cell) && !NumberCell.isNumber(cell) && !hasUnit;
         Predicate<String> isText = cell -> cell.contains("@") || !Cells.hasDigit(cell);
         if (column.isOverflow() || cells.stream().allMatch(isText.or(isDate))) {
             return false;
@@ -88,7 +88,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                         && !addsUpToAWhole()
                         && (column.index() == 0 || column.countsUp() || haveOneLength(4)))
                 || (column.countsUp() && (column.index() == 0 || cells.size() > 4))
-                || cells.stream().allMatch(DateCell::isOne)
+                || cells.stream().allMatch(DateCell::isDate)
                 || cells.stream().anyMatch(CODE.asMatchPredicate())
                 || (haveOneLength(9) && cells.stream().anyMatch(PHONE.asMatchPredicate()));
     }
@@ -115,7 +115,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     private boolean hasUnknownUnit() {
         String unit = NumberCell.commonUnit(cells);
         Stream<String> withUnit = cells.stream().filter(cell -> NumberCell.unit(cell).equals(unit));
-        return !unit.isEmpty() && !unit.startsWith("/") && !withUnit.allMatch(NumberCell::isOne);
+        return !unit.isEmpty() && !unit.startsWith("/") && !withUnit.allMatch(NumberCell::isNumber);
     }
 
     /** Whether the header and numbers could also be body weights. */
@@ -166,7 +166,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         List<Row> rows =
                 body.stream()
                         .filter(row -> !row.hidden() && !row.style(index).isStruck())
-                        .filter(row -> NumberCell.isOne(row.cell(index)))
+                        .filter(row -> NumberCell.isNumber(row.cell(index)))
                         .toList();
         if (body.size() > MAX_SUMMED || rows.size() < 3 || Hint.SUMMED.isIn(column.caption())) {
             return false;
@@ -194,7 +194,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         boolean areWhole = cells.stream().allMatch(cell -> cell.matches("\\d+"));
         boolean differ = 3 * Set.copyOf(cells).size() >= 2 * cells.size();
         boolean areCodes = haveOneLength(4) && !cells.stream().allMatch(cell -> cell.endsWith("0"));
-        return cells.stream().allMatch(DateCell::isOne)
+        return cells.stream().allMatch(DateCell::isDate)
                 || (areWhole && differ && (column.index() == 0 || areCodes));
     }
 

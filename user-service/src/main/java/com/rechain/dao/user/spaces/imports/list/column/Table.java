@@ -30,16 +30,16 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     /** Finds the header: the row at the top that names columns best. */
     public static Table of(List<Row> rows) {
         int best = -1;
-        int most = 0;
+        int bestScore = 0;
         int addresses = 0;
         // Stop at the second row with an email address: a title may contain the office's.
         for (int i = 0; i < Math.min(TOP, rows.size()) && addresses < 2; i++) {
             Row row = rows.get(i);
             if (row.hasAddress()) {
                 addresses++;
-            } else if (score(row) > most) {
+            } else if (score(row) > bestScore) {
                 best = i;
-                most = score(row);
+                bestScore = score(row);
             }
         }
         return best < 0
@@ -50,7 +50,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
 
     private static int score(Row row) {
         List<ColumnName> names = row.filled().map(ColumnName::of).toList();
-        boolean isOfPerson = row.has(NumberCell::isOne) && !row.hasPersonHeader();
+        boolean isOfPerson = row.has(NumberCell::isNumber) && !row.hasPersonHeader();
         // A title such as "Email list" may contain a header word too.
         boolean isTitle = names.size() < 2 && names.stream().noneMatch(ColumnName::isExact);
         return isTitle || isOfPerson
@@ -109,7 +109,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
             // A merged "Shares" above "2025" and "2026" is stored only in its first column.
             boolean continues =
                     !parts.isEmpty()
-                            && (DateCell.isOne(parts.getFirst())
+                            && (DateCell.isDate(parts.getFirst())
                                     || Hint.anyIn(parts.getFirst(), Hint.OLD, Hint.NEW));
             int from = column;
             while (continues && from > 0 && line.cell(from).isEmpty()) {

@@ -93,7 +93,7 @@ public record Row(
 
     /** Whether a cell has a number that is not a year. */
     public boolean hasAmount() {
-        return has(cell -> NumberCell.isOne(cell) && !DateCell.isOne(cell));
+        return has(cell -> NumberCell.isNumber(cell) && !DateCell.isDate(cell));
     }
 
     public CellStyle style(int column) {

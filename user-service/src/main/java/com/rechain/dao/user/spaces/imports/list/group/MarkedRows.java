@@ -89,7 +89,7 @@ public final class MarkedRows {
     private static List<Row> inOtherUnit(List<Row> rows, int weight) {
         Map<String, List<Row>> signs = new LinkedHashMap<>();
         rows.stream()
-                .filter(row -> NumberCell.isOne(row.cell(weight)))
+                .filter(row -> NumberCell.isNumber(row.cell(weight)))
                 .forEach(row -> add(signs, sign(row, weight), row));
         Collection<List<Row>> bySign = signs.values();
         bySign.stream().max(Comparator.comparing(List::size)).ifPresent(bySign::remove);

@@ -107,7 +107,7 @@ public final class Sections {
         }
         String text = text(row);
         return !PersonCell.resemblesAddress(text)
-                && !NumberCell.isOne(text)
+                && !NumberCell.isNumber(text)
                 && (((gap > 0 || isHeader(next)) && !(mayBePerson && PersonCell.isName(text)))
                         || text.matches(".*:|(# |--|==).*")
                         || (saysGone(text.replaceFirst("[(,].*", ""))));

@@ -65,7 +65,7 @@ public final class StatusColumn {
         }
         if (meaning != Meaning.IGNORED
                 || byValue.isEmpty()
-                || (caption.isEmpty() && mostly(NumberCell::isOne))
+                || (caption.isEmpty() && mostly(NumberCell::isNumber))
                 || column.name().meaning().isPerson()) {
             return List.of();
         }
@@ -80,7 +80,7 @@ public final class StatusColumn {
                 && byValue.keySet().stream().noneMatch(value -> value.matches("[2-9]|\\d\\d+"))) {
             return byTick(isEnd);
         }
-        if (mostly(DateCell::isOne) && !Hint.REMARK.isIn(caption)) {
+        if (mostly(DateCell::isDate) && !Hint.REMARK.isIn(caption)) {
             return byDate(isEnd, today);
         }
         return byWords(isEnd);
@@ -123,7 +123,7 @@ public final class StatusColumn {
         // In a column with future dates, such as "Renewal", a past date may mean lapsed.
         boolean hasFuture =
                 byValue.keySet().stream()
-                        .filter(value -> !NumberCell.isOne(value) && value.matches(".*\\d{4}.*"))
+                        .filter(value -> !NumberCell.isNumber(value) && value.matches(".*\\d{4}.*"))
                         .anyMatch(value ->
                                 DateCell.latest(value).filter(today::isBefore).isPresent());
         boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < people;
@@ -139,8 +139,8 @@ public final class StatusColumn {
 
     private List<RowGroup> byWords(boolean isEnd) {
         Predicate<String> isFormer = value -> saysGone(value) || Hint.FORMER.isIn(value);
-        if (mostly(NumberCell::isOne) && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
-            return byValue(isFormer.and(value -> !NumberCell.isOne(value)), StatusColumn::saysGone);
+        if (mostly(NumberCell::isNumber) && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
+            return byValue(isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::saysGone);
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();

@@ -58,12 +58,12 @@ public class ListAccess {
     @Transactional(TxType.MANDATORY)
     public Editor requireAgain(SpaceKey key, Editor before) {
         int decimals = primary.call(c -> WeightScaleRows.hold(c, before.space().id())).decimals();
-        Editor now = require(key, before.accountId());
+        Editor editor = require(key, before.accountId());
         if (decimals != before.space().weightDecimals()) {
             throw new ProblemException(
                     PlatformProblem.STATE_CONFLICT.with(
                             "The decimals of the space have just changed. Send the list again."));
         }
-        return now;
+        return editor;
     }
 }

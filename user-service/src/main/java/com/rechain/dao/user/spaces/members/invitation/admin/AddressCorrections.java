@@ -83,7 +83,7 @@ class AddressCorrections {
     }
 
     private Optional<InviteOutcome> obstacle(Invitation old, Address to, Instant now) {
-        InvitationAssessment assessment = review.people(old.spaceId(), List.of(to));
+        InvitationAssessment assessment = review.reviewPeople(old.spaceId(), List.of(to));
         MembershipState state = assessment.person(to).state();
         InvitedPerson answerer =
                 primary.call(c -> new SpaceFacts(c, old.spaceId()).answerers(Set.of(to.mailbox())))
@@ -108,8 +108,8 @@ class AddressCorrections {
                 invitations.outlastingMeetings(
                         spaceId, Duration.between(old.sentAt(), old.expiresAt()));
         Invitation next = invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
-        limits.requireFewInvitations(spaceId);
-        primary.call(c -> passPlaces(c, from, next));
+        limits.requireWithinInvitationLimit(spaceId);
+        primary.call(c -> redirectEndedInvitations(c, from, next));
         log.add(
                 spaceId,
                 ChangeLog.Author.person(editorId, now),
@@ -118,7 +118,7 @@ class AddressCorrections {
     }
 
     /** Points an email's ended invitations, and their earlier corrections, at {@code next}. */
-    private static int passPlaces(Connection connection, Address from, Invitation next)
+    private static int redirectEndedInvitations(Connection connection, Address from, Invitation next)
             throws SQLException {
         List<UUID> ended =
                 Sql.of(ENDED)

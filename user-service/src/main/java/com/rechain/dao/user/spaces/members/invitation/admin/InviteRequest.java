@@ -101,6 +101,6 @@ public record InviteRequest(
     }
 
     Duration validFor() {
-        return validDays == null ? Invitations.USUAL_TIME : Duration.ofDays(validDays);
+        return validDays == null ? Invitations.DEFAULT_LIFETIME : Duration.ofDays(validDays);
     }
 }

@@ -31,9 +31,9 @@ import java.util.UUID;
 @ApplicationScoped
 class ResendService {
     /** The maximum number of invitations resent by one request. */
-    static final int MOST = 5_000;
+    static final int MAX_PER_REQUEST = 5_000;
 
-    private static final int AT_ONCE = 100;
+    private static final int BATCH_SIZE = 100;
     private static final UUID BEFORE_ALL = new UUID(0, 0);
 
     private final SpaceService spaces;
@@ -73,13 +73,13 @@ class ResendService {
         if (offerableRoles(space.id(), editorId).isEmpty()) {
             return new NotAllowed();
         }
-        int most = QuarkusTransaction.requiringNew().call(() -> allowed(space.id()));
-        return most == 0 ? new TooManyToday() : new Resent(resend(space.id(), editorId, most));
+        int max = QuarkusTransaction.requiringNew().call(() -> allowed(space.id()));
+        return max == 0 ? new TooManyToday() : new Resent(resend(space.id(), editorId, max));
     }
 
     private int allowed(UUID spaceId) {
-        int today = Math.min(mails.left(spaceId), limits.invitationsLeft(spaceId));
-        return Math.min(MOST, today);
+        int today = Math.min(mails.remainingToday(spaceId), limits.invitationsLeft(spaceId));
+        return Math.min(MAX_PER_REQUEST, today);
     }
 
     private List<SpaceRole> offerableRoles(UUID spaceId, UUID editorId) {
@@ -93,15 +93,15 @@ class ResendService {
     /** The invitations that one batch examined, and how many of them it resent. */
     private record Step(List<Invitation> due, int sent) {}
 
-    private int resend(UUID spaceId, UUID editorId, int most) {
+    private int resend(UUID spaceId, UUID editorId, int max) {
         int sent = 0;
         UUID last = BEFORE_ALL;
-        while (sent < most) {
+        while (sent < max) {
             UUID after = last;
-            int next = Math.min(AT_ONCE, most - sent);
+            int batchSize = Math.min(BATCH_SIZE, max - sent);
             Step step =
                     QuarkusTransaction.requiringNew()
-                            .call(() -> resend(spaceId, editorId, after, next));
+                            .call(() -> resend(spaceId, editorId, after, batchSize));
             if (step.due().isEmpty()) {
                 return sent;
             }
@@ -111,7 +111,7 @@ class ResendService {
         return sent;
     }
 
-    private Step resend(UUID spaceId, UUID editorId, UUID after, int most) {
+    private Step resend(UUID spaceId, UUID editorId, UUID after, int max) {
         Instant now = ledger.lockExisting(spaceId);
         List<SpaceRole> roles = offerableRoles(spaceId, editorId);
         if (roles.isEmpty()) {
@@ -120,7 +120,7 @@ class ResendService {
         Instant sentUntil = now.minus(InvitationService.MAIL_PAUSE);
         List<Invitation> due =
                 primary.call(c ->
-                        InvitationRows.sentUntil(c, spaceId, roles, sentUntil, now, after, most));
+                        InvitationRows.sentUntil(c, spaceId, roles, sentUntil, now, after, max));
         List<Invitation> valid = review.keepValid(spaceId, due);
         valid.forEach(invitations::renew);
         return new Step(due, valid.size());

@@ -68,17 +68,17 @@ class Admissions {
             return acceptedBefore(presented, accountId).orElseGet(AnswerOutcome.Closed::new);
         }
         Invitee account = new Invitee.Account(accountId);
-        InvitationAssessment assessment = review.people(invitation.spaceId(), List.of(account));
+        InvitationAssessment assessment = review.reviewPeople(invitation.spaceId(), List.of(account));
         InvitedPerson person = assessment.person(account);
         Invitation own = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
         boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
         if (isLink) {
             // A personal invitation takes precedence over an open link.
             return own == null
-                    ? byOpenLink(invitation, person, accountId, now)
+                    ? joinByOpenLink(invitation, person, accountId, now)
                     : admit(own, own, accountId, now);
         }
-        if (review.presentedBy(person, invitation).isPresent()) {
+        if (review.reviewPresented(person, invitation).isPresent()) {
             return obstacle(invitation.spaceId(), person, accountId)
                     .orElseGet(AnswerOutcome.Closed::new);
         }
@@ -99,14 +99,14 @@ class Admissions {
 
     /** Makes retries idempotent: returns the member if the invitation was already accepted. */
     Optional<AnswerOutcome> acceptedBefore(Invitation invitation, UUID accountId) {
-        return is(invitation, InvitationState.ACCEPTED)
+        return hasState(invitation, InvitationState.ACCEPTED)
                 ? roster.member(invitation.spaceId(), accountId)
                         .map(AnswerOutcome.AlreadyMember::new)
                 : Optional.empty();
     }
 
     /** Whether the invitation is stored in this state now. */
-    boolean is(Invitation invitation, InvitationState state) {
+    boolean hasState(Invitation invitation, InvitationState state) {
         return find(invitation.id()).filter(found -> found.state() == state).isPresent();
     }
 
@@ -121,7 +121,7 @@ class Admissions {
                 : roster.member(spaceId, accountId).map(AnswerOutcome.AlreadyMember::new);
     }
 
-    private AnswerOutcome byOpenLink(
+    private AnswerOutcome joinByOpenLink(
             Invitation link, InvitedPerson person, UUID accountId, Instant now) {
         if (person.state() == MembershipState.REMOVED) {
             return new AnswerOutcome.NeedsOwnInvitation();

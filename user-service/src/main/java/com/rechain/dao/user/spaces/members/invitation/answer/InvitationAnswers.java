@@ -79,7 +79,7 @@ public class InvitationAnswers {
         if (taken.isPresent()) {
             return taken;
         }
-        return review.person(spaceId, new Invitee.Account(accountId))
+        return review.reviewPerson(spaceId, new Invitee.Account(accountId))
                 .map(found -> admissions.accept(found, accountId))
                 .flatMap(outcome ->
                         outcome instanceof Joined(MemberView member)
@@ -99,7 +99,7 @@ public class InvitationAnswers {
                 admissions.usable(invitation, now).isPresent()
                         ? invitations.close(invitation, InvitationState.DECLINED, accountId)
                         : takeovers.decline(invitation, now)
-                                || admissions.is(invitation, InvitationState.DECLINED);
+                                || admissions.hasState(invitation, InvitationState.DECLINED);
         return declined ? new Declined() : new Closed();
     }
 
@@ -172,7 +172,7 @@ public class InvitationAnswers {
                         switch (invitation.invitee()) {
                             case Invitee.Account(UUID id) -> id.equals(accountId);
                             case Invitee.Address(_, String mailbox) ->
-                                    confirmed(accountId)
+                                    confirmedAddress(accountId)
                                             .filter(own -> own.mailbox().equals(mailbox))
                                             .isPresent();
                             case Invitee.LinkHolder _ -> false;
@@ -180,7 +180,7 @@ public class InvitationAnswers {
     }
 
     /** The email address of an account, if it is confirmed. */
-    private Optional<Invitee.Address> confirmed(UUID accountId) {
+    private Optional<Invitee.Address> confirmedAddress(UUID accountId) {
         return accounts.findActive(accountId)
                 .filter(account -> account.emailVerifiedAt() != null)
                 .map(AccountView::email)

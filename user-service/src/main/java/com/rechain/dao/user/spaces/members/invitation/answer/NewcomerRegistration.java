@@ -88,7 +88,7 @@ class NewcomerRegistration {
         if (addresses.isTaken(account, newcomer.account().email())) {
             throw new AnswerRefusedException(emailTaken());
         }
-        addresses.give(account, newcomer.account().email());
+        addresses.assign(account, newcomer.account().email());
         links.revoke(account, Set.of(LinkKind.CONFIRM_ADDRESS));
         return account;
     }

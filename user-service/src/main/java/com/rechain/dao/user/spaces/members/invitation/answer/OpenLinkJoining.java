@@ -65,7 +65,7 @@ public class OpenLinkJoining {
                 yield join(token, account.id());
             }
             // The page cannot ask for a second factor, and the password alone is not enough.
-            case LoginOutcome.SecondFactorNeeded(Problem next) -> new Refused(next);
+            case LoginOutcome.SecondFactorNeeded(Problem problem) -> new Refused(problem);
             case LoginOutcome.WrongCredentials _ -> wrongCredentials();
             case LoginOutcome.Suspended _ ->
                     new Refused(

@@ -77,7 +77,7 @@ class UnconfirmedAccounts {
                         mailbox.equals(Optional.of(own.mailbox()))
                                 && !addresses.isTaken(accountId, own))
                 .ifPresent(own -> {
-                    addresses.give(accountId, own);
+                    addresses.assign(accountId, own);
                     links.revoke(accountId, Set.of(LinkKind.CONFIRM_ADDRESS));
                     log.addressConfirmed(accountId);
                 });

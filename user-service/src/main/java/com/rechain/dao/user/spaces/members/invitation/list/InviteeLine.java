@@ -29,17 +29,17 @@ record InviteeLine(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MemberDetails details) {
 
     /** Builds a line. The default offer fills its empty cells. */
-    static InviteeLine of(ListLine line, Offer usual, PeopleList list, SpaceView space) {
+    static InviteeLine of(ListLine line, Offer defaults, PeopleList list, SpaceView space) {
         Weight own = line.weight(list.decimals(space.weightDecimals()));
-        Weight other = usual.weight() == null ? null : scaled(usual.weight(), list, space);
+        Weight defaultWeight = defaults.weight() == null ? null : scaled(defaults.weight(), list, space);
         MemberDetails details = ListedDetails.of(list, line);
         Offer offer =
                 new Offer(
-                        Objects.requireNonNullElse(line.role(), usual.role()),
-                        own == null ? other : own,
-                        Objects.requireNonNullElse(line.message(), usual.message()),
+                        Objects.requireNonNullElse(line.role(), defaults.role()),
+                        own == null ? defaultWeight : own,
+                        Objects.requireNonNullElse(line.message(), defaults.message()),
                         line.name(),
-                        line.locale() == null ? usual.locale() : line.locale());
+                        line.locale() == null ? defaults.locale() : line.locale());
         return new InviteeLine(
                 line.place(),
                 line.person(),

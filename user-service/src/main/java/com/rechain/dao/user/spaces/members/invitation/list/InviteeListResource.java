@@ -60,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 public class InviteeListResource {
     private static final String EXAMPLE =
             "email,role,weight\nada@example.org,AUTHOR,1\ncharles@example.org,,\n";
-    private static final Offer USUAL = new Offer(SpaceRole.MEMBER, null, "");
+    private static final Offer DEFAULT_OFFER = new Offer(SpaceRole.MEMBER, null, "");
 
     private final InviteeListService invitations;
     private final ListAccess spaces;
@@ -122,7 +122,7 @@ public class InviteeListResource {
                 key,
                 query.options(headers.getMediaType(), null),
                 body.readAllBytes(),
-                USUAL);
+                DEFAULT_OFFER);
     }
 
     @POST
@@ -180,7 +180,7 @@ public class InviteeListResource {
                 idOrSlug,
                 query.options(headers.getMediaType(), null),
                 body.readAllBytes(),
-                USUAL,
+                DEFAULT_OFFER,
                 rows);
     }
 
@@ -203,7 +203,7 @@ public class InviteeListResource {
     }
 
     private Response send(
-            String idOrSlug, @Nullable String key, ListOptions options, byte[] file, Offer usual)
+            String idOrSlug, @Nullable String key, ListOptions options, byte[] file, Offer defaults)
             throws IOException {
         SpaceKey space = SpaceKey.parse(idOrSlug);
         Editor editor = spaces.require(space, caller.require().userId());
@@ -214,9 +214,9 @@ public class InviteeListResource {
                         editor.accountId(),
                         key,
                         "POST /spaces/" + idOrSlug + "/invitation-lists",
-                        InviteeListService.lines(list, usual, editor.space()));
+                        InviteeListService.lines(list, defaults, editor.space()));
         return keys.once(
-                once, () -> Response.ok(invitations.invite(space, editor, list, usual)).build());
+                once, () -> Response.ok(invitations.invite(space, editor, list, defaults)).build());
     }
 
     private PeopleList read(byte[] file, ListOptions options, Editor editor) throws IOException {
@@ -229,10 +229,10 @@ public class InviteeListResource {
     }
 
     private ListPreview show(
-            String idOrSlug, ListOptions options, byte[] file, Offer usual, int rows)
+            String idOrSlug, ListOptions options, byte[] file, Offer defaults, int rows)
             throws IOException {
         Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
         PeopleList list = read(file, options, editor);
-        return invitations.preview(editor, list, usual, rows);
+        return invitations.preview(editor, list, defaults, rows);
     }
 }

@@ -67,14 +67,14 @@ class InviteeListService {
     }
 
     /** The lines of a list, with empty cells filled from the default offer. */
-    static List<InviteeLine> lines(PeopleList list, Offer usual, SpaceView space) {
-        return list.lines().stream().map(line -> InviteeLine.of(line, usual, list, space)).toList();
+    static List<InviteeLine> lines(PeopleList list, Offer defaults, SpaceView space) {
+        return list.lines().stream().map(line -> InviteeLine.of(line, defaults, list, space)).toList();
     }
 
     /** Shows what {@link #invite} would do. Writes nothing. */
     @Transactional
-    ListPreview preview(Editor editor, PeopleList list, Offer usual, int limit) {
-        ListPlanner.Plan plan = planner.plan(editor, list, usual);
+    ListPreview preview(Editor editor, PeopleList list, Offer defaults, int limit) {
+        ListPlanner.Plan plan = planner.plan(editor, list, defaults);
         List<RowView> rows = plan.rows();
         return ListPreview.of(
                 list,
@@ -95,12 +95,12 @@ class InviteeListService {
      * @throws ProblemException if the list has errors or open questions. Nothing changes
      */
     @Transactional
-    InviteeListView invite(SpaceKey key, Editor reader, PeopleList list, Offer usual) {
-        additions.lock(reader.space().id(), list);
-        Editor editor = spaces.requireAgain(key, reader);
+    InviteeListView invite(SpaceKey key, Editor uploader, PeopleList list, Offer defaults) {
+        additions.lock(uploader.space().id(), list);
+        Editor editor = spaces.requireAgain(key, uploader);
         UUID spaceId = editor.space().id();
         limits.requireOpen(spaceId);
-        ListPlanner.Plan plan = planner.plan(editor, list, usual);
+        ListPlanner.Plan plan = planner.plan(editor, list, defaults);
         list.requireUsable();
         updates.apply(key, editor, plan.updates());
         details.store(spaceId, additions.add(editor, plan.addressless()));
@@ -131,7 +131,7 @@ class InviteeListService {
         if (invited.isEmpty()) {
             return;
         }
-        Standings now =
+        Standings standings =
                 primary.call(c ->
                         Standings.of(
                                 c,
@@ -140,7 +140,7 @@ class InviteeListService {
                                 clock.instant()));
         Map<UUID, MemberDetails> byInvitation = new HashMap<>();
         invited.forEach(one ->
-                now.invitation(one.invitee())
+                standings.invitation(one.invitee())
                         .ifPresent(invitation ->
                                 byInvitation.put(
                                         invitation.id(),

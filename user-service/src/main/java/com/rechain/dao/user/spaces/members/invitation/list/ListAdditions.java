@@ -67,7 +67,7 @@ class ListAdditions {
     }
 
     /** Removes the people without their own email address from {@code list}. Stores nothing. */
-    Plan plan(Editor editor, PeopleList list, Offer usual) {
+    Plan plan(Editor editor, PeopleList list, Offer defaults) {
         Plan plan =
                 comparison
                         .takeOut(editor, list)
@@ -79,7 +79,7 @@ class ListAdditions {
                                                                 line,
                                                                 InviteeLine.of(
                                                                         line,
-                                                                        usual,
+                                                                        defaults,
                                                                         list,
                                                                         editor.space())))
                                                 .toList(),

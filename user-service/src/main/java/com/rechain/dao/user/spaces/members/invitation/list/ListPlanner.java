@@ -90,9 +90,9 @@ class ListPlanner {
         }
     }
 
-    Plan plan(Editor editor, PeopleList list, Offer usual) {
-        ListAdditions.Plan addressless = additions.plan(editor, list, usual);
-        List<Named> read = named(editor, list, usual);
+    Plan plan(Editor editor, PeopleList list, Offer defaults) {
+        ListAdditions.Plan addressless = additions.plan(editor, list, defaults);
+        List<Named> read = named(editor, list, defaults);
         Standings standings =
                 primary.call(c ->
                         Standings.of(
@@ -105,7 +105,7 @@ class ListPlanner {
                         .map(one ->
                                 standings
                                         .invitation(one.invitee())
-                                        .map(pending -> keeping(one, pending.offer(), editor, list))
+                                        .map(pending -> withPendingValues(one, pending.offer(), editor, list))
                                         .orElse(one))
                         .toList();
         List<InviteeStatus> statuses =
@@ -156,7 +156,7 @@ class ListPlanner {
     }
 
     /** Fills the values that a row leaves empty from the person's pending invitation. */
-    private static Named keeping(Named one, Offer pending, Editor editor, PeopleList list) {
+    private static Named withPendingValues(Named one, Offer pending, Editor editor, PeopleList list) {
         if (!list.options().update() && !list.options().guess()) {
             return one;
         }
@@ -201,9 +201,9 @@ class ListPlanner {
         }
     }
 
-    private List<Named> named(Editor editor, PeopleList list, Offer usual) {
+    private List<Named> named(Editor editor, PeopleList list, Offer defaults) {
         List<ListLine> read = list.lines();
-        List<InviteeLine> lines = InviteeListService.lines(list, usual, editor.space());
+        List<InviteeLine> lines = InviteeListService.lines(list, defaults, editor.space());
         List<PersonReference> accounts =
                 lines.stream()
                         .filter(line -> line.address().isEmpty())

@@ -37,9 +37,9 @@ class ListTotals {
 
     /** The space's default weight applies to rows and invitations without one. */
     ListPreview.WeightChange of(
-            SpaceView space, PeopleList list, List<RowView> rows, Weight usual) {
+            SpaceView space, PeopleList list, List<RowView> rows, Weight defaultWeight) {
         Total members = weights.total(space.id());
-        Sql select = Sql.of(INVITED).with(usual.value(), space.id(), clock.instant());
+        Sql select = Sql.of(INVITED).with(defaultWeight.value(), space.id(), clock.instant());
         Total invited = primary.call(c -> select.first(c, Total::read)).orElseThrow();
         BigInteger before = InviteeLine.scaled(members.weight().add(invited.weight()), list, space);
         BigInteger after = before;
@@ -47,7 +47,7 @@ class ListTotals {
             after =
                     after.add(
                                     row.weight() == null
-                                            ? InviteeLine.scaled(usual.value(), list, space)
+                                            ? InviteeLine.scaled(defaultWeight.value(), list, space)
                                             : new BigInteger(row.weight()))
                             .subtract(new BigInteger(Objects.toString(row.weightBefore(), "0")));
         }

@@ -99,9 +99,9 @@ class ListUpdates {
                         null);
                 continue;
             }
-            note(changes, "weight", member.weight(), weight);
-            note(changes, "name", member.name(), one.newName());
-            note(changes, stored.get(one.id()), ListedDetails.of(list, line));
+            addIfChanged(changes, "weight", member.weight(), weight);
+            addIfChanged(changes, "name", member.name(), one.newName());
+            addIfChanged(changes, stored.get(one.id()), ListedDetails.of(list, line));
             if (changes.isEmpty()) {
                 list.skip(line, "joined", "is a member already", null);
             } else {
@@ -127,7 +127,7 @@ class ListUpdates {
     }
 
     /** Returns the updates of invitees, and marks unchanged invitees as skipped in the list. */
-    List<Update> ofInvitees(Editor editor, PeopleList list, List<Invited> invitees, Weight usual) {
+    List<Update> ofInvitees(Editor editor, PeopleList list, List<Invited> invitees, Weight defaultWeight) {
         Map<UUID, MemberDetails> stored =
                 details.of(
                         editor.space().id(),
@@ -139,12 +139,12 @@ class ListUpdates {
             Offer after = one.offer();
             Weight was =
                     InviteeLine.scaled(
-                            Objects.requireNonNullElse(before.weight(), usual),
+                            Objects.requireNonNullElse(before.weight(), defaultWeight),
                             list,
                             editor.space());
             Weight weight =
                     Objects.requireNonNullElse(
-                            after.weight(), InviteeLine.scaled(usual, list, editor.space()));
+                            after.weight(), InviteeLine.scaled(defaultWeight, list, editor.space()));
             MemberDetails own = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
             MemberDetails listed = ListedDetails.of(list, line);
             boolean isReplaced = !one.pending().offersTheSameAs(after);
@@ -157,10 +157,10 @@ class ListUpdates {
                                                             && own.number()
                                                                     .equals(listed.number())))));
             List<Change> changes = new ArrayList<>();
-            note(changes, "weight", was, weight);
-            note(changes, "role", before.role(), after.role());
-            note(changes, "name", before.name(), takesName ? after.name() : null);
-            note(changes, own, listed);
+            addIfChanged(changes, "weight", was, weight);
+            addIfChanged(changes, "role", before.role(), after.role());
+            addIfChanged(changes, "name", before.name(), takesName ? after.name() : null);
+            addIfChanged(changes, own, listed);
             if (changes.isEmpty() && !isReplaced) {
                 list.skip(line, "invited", "is invited already", null);
             } else {
@@ -213,14 +213,14 @@ class ListUpdates {
         }
     }
 
-    private static void note(
+    private static void addIfChanged(
             List<Change> changes, @Nullable MemberDetails stored, MemberDetails listed) {
         MemberDetails before = Objects.requireNonNullElse(stored, MemberDetails.NONE);
-        note(changes, "number", before.number(), listed.number());
-        note(changes, "postalAddress", before.postalAddress(), listed.postalAddress());
+        addIfChanged(changes, "number", before.number(), listed.number());
+        addIfChanged(changes, "postalAddress", before.postalAddress(), listed.postalAddress());
     }
 
-    private static void note(
+    private static void addIfChanged(
             List<Change> changes, String field, @Nullable Object before, @Nullable Object after) {
         if (after != null && !after.equals(before)) {
             changes.add(new Change(field, Objects.toString(before, ""), after.toString()));

@@ -26,7 +26,7 @@ final class ListedDetails {
         MemberDetails address = new MemberDetails(null, address(list, line));
         return Stream.of(number, address)
                 .filter(part -> part.flaw().isEmpty())
-                .reduce(MemberDetails.NONE, (all, part) -> part.over(all));
+                .reduce(MemberDetails.NONE, (all, part) -> part.applyTo(all));
     }
 
     /** Formats the postal address. The language of the headers decides the order of its parts. */

@@ -87,7 +87,7 @@ public class BulkInvitations {
      */
     @Transactional(TxType.MANDATORY)
     public List<InviteeStatus> send(UUID spaceId, List<Entry> entries, UUID inviter) {
-        InvitationAssessment assessment = review.people(spaceId, invitees(entries));
+        InvitationAssessment assessment = review.reviewPeople(spaceId, invitees(entries));
         List<InviteeStatus> statuses = statuses(spaceId, entries, assessment);
         List<Entry> due =
                 IntStream.range(0, entries.size())
@@ -100,13 +100,13 @@ public class BulkInvitations {
         if (!mails.allows(spaceId, due.size())) {
             throw new ProblemException(tooManyMails());
         }
-        Duration validFor = invitations.outlastingMeetings(spaceId, Invitations.USUAL_TIME);
+        Duration validFor = invitations.outlastingMeetings(spaceId, Invitations.DEFAULT_LIFETIME);
         for (Entry entry : due) {
             Invitation earlier = assessment.valid(entry.invitee()).orElse(null);
             invitations.replace(
                     earlier, spaceId, entry.invitee(), entry.offer(), validFor, inviter);
         }
-        limits.requireFewInvitations(spaceId);
+        limits.requireWithinInvitationLimit(spaceId);
         return statuses;
     }
 

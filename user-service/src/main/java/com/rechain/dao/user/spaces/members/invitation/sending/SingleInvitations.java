@@ -49,7 +49,7 @@ public class SingleInvitations {
         Invitation earlier =
                 invitee.kind() == InvitationKind.LINK
                         ? null
-                        : review.person(spaceId, invitee).orElse(null);
+                        : review.reviewPerson(spaceId, invitee).orElse(null);
         // Compare kinds, so that the response never links an email address to an account.
         if (earlier != null
                 && earlier.invitee().kind() == invitee.kind()
@@ -63,7 +63,7 @@ public class SingleInvitations {
                         : invitations.outlastingMeetings(spaceId, validFor);
         Invitation invitation =
                 invitations.replace(earlier, spaceId, invitee, offer, time, inviter);
-        limits.requireFewInvitations(spaceId);
+        limits.requireWithinInvitationLimit(spaceId);
         return new Sent(invitations.view(invitation.id()), true);
     }
 }

@@ -34,12 +34,12 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class MembershipMoves implements AccountClosingStep, PersonalData {
-    private static final String SUCCEED = "UPDATE account SET successor_id = ? WHERE id = ?";
-    private static final String INVITATIONS =
+    private static final String SET_SUCCESSOR = "UPDATE account SET successor_id = ? WHERE id = ?";
+    private static final String MOVE_INVITATIONS =
             "UPDATE invitation SET answered_by = ? WHERE answered_by = ? AND state = 'ACCEPTED'";
     private static final String EARLIER =
             "SELECT id, home_space_id, display_name FROM account WHERE successor_id = ? AND id > ? ORDER BY id LIMIT 500";
-    private static final String FORGET =
+    private static final String CLEAR_SUCCESSOR =
             "UPDATE account SET successor_id = NULL WHERE successor_id = ?";
 
     private final List<SuccessionStep> steps;
@@ -77,10 +77,10 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
         Instant now = reason.effectiveAt();
         Weight weight = changes.weight(spaceId, from, now);
         steps.forEach(step -> step.pass(spaceId, from, accountId, now));
-        details.pass(List.of(from), accountId);
-        primary.call(Sql.of(INVITATIONS).with(accountId, from)::update);
+        details.moveTo(List.of(from), accountId);
+        primary.call(Sql.of(MOVE_INVITATIONS).with(accountId, from)::update);
         members.readdress(spaceId, from, null, now);
-        primary.call(Sql.of(SUCCEED).with(accountId, from)::update);
+        primary.call(Sql.of(SET_SUCCESSOR).with(accountId, from)::update);
         roster.exclude(
                 spaceId,
                 from,
@@ -110,6 +110,6 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
     @Override
     public void close(UUID accountId) {
         primary.call(Sql.of(EARLIER).with(accountId, Ids.BEFORE_ALL)::ids).forEach(accounts::close);
-        primary.call(Sql.of(FORGET).with(accountId)::update);
+        primary.call(Sql.of(CLEAR_SUCCESSOR).with(accountId)::update);
     }
 }

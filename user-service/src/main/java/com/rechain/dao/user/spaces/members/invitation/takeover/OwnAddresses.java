@@ -104,8 +104,8 @@ class OwnAddresses {
                 to,
                 new Offer(SpaceRole.MEMBER, null, "", name, locale),
                 editorId);
-        limits.requireFewInvitations(spaceId);
-        members.note(spaceId, memberId, AddresslessMembers.Step.INVITED, editorId, now);
+        limits.requireWithinInvitationLimit(spaceId);
+        members.logStep(spaceId, memberId, AddresslessMembers.Step.INVITED, editorId, now);
     }
 
     private static UUID requireOf(UUID memberId, KeptMembership found) {
@@ -117,7 +117,7 @@ class OwnAddresses {
 
     /** Rejects an email that belongs to another person, who could then claim this membership. */
     private void requireFree(UUID spaceId, Invitee.Address to) {
-        InvitationAssessment assessment = review.people(spaceId, List.of(to));
+        InvitationAssessment assessment = review.reviewPeople(spaceId, List.of(to));
         MembershipState state = assessment.person(to).state();
         InvitedPerson answerer =
                 primary.call(c -> new SpaceFacts(c, spaceId).answerers(Set.of(to.mailbox())))

@@ -171,7 +171,7 @@ public class Takeovers implements ProvedAddresses {
         Optional<KeptMembership> found = kept.byInvitation(invitation.id());
         found.ifPresent(one -> {
             members.readdress(one.spaceId(), one.memberId(), null, now);
-            members.note(
+            members.logStep(
                     one.spaceId(),
                     one.memberId(),
                     AddresslessMembers.Step.READDRESSED,
@@ -193,7 +193,7 @@ public class Takeovers implements ProvedAddresses {
         UUID spaceId = found.spaceId();
         Invitation invitation = invitation(found);
         // Lock first: a concurrent request may merge the account, or begin to use it.
-        if (!accounts.lockAloneIfActive(accountId)) {
+        if (!accounts.lockExclusivelyIfActive(accountId)) {
             return new Attempt.Refused(
                     PlatformProblem.UNAVAILABLE
                             .with("The account has just changed. Try again in a second.")
@@ -217,20 +217,20 @@ public class Takeovers implements ProvedAddresses {
         RosterChanges.Reason offered =
                 new RosterChanges.Reason(invitation.invitedBy(), now, WeightSource.SET);
         if (!isUnused) {
-            members.note(spaceId, found.memberId(), AddresslessMembers.Step.MOVED, accountId, now);
+            members.logStep(spaceId, found.memberId(), AddresslessMembers.Step.MOVED, accountId, now);
             moves.move(found, accountId, role, offered);
             return new Attempt.Taken(accountId);
         }
         UUID memberId = found.memberId();
         merges.merge(accountId, memberId);
-        members.note(spaceId, memberId, AddresslessMembers.Step.TAKEN_OVER, memberId, now);
+        members.logStep(spaceId, memberId, AddresslessMembers.Step.TAKEN_OVER, memberId, now);
         if (role != SpaceRole.MEMBER) {
             changes.change(
                     roster.find(spaceId, memberId).orElseThrow().as(role),
                     changes.weight(spaceId, memberId, now),
                     offered);
         }
-        review.person(spaceId, new Invitee.Account(memberId));
+        review.reviewPerson(spaceId, new Invitee.Account(memberId));
         return new Attempt.Taken(memberId);
     }
 
@@ -249,7 +249,7 @@ public class Takeovers implements ProvedAddresses {
         if (own != null && own.isBanned()) {
             return Optional.of(UserProblem.USER_BANNED.with("You are banned from this space."));
         }
-        if (own != null && own.isActive() && !isDouble(own, invitation)) {
+        if (own != null && own.isActive() && !isDuplicate(own, invitation)) {
             return Optional.of(forAnotherMember());
         }
         if (own != null
@@ -266,7 +266,7 @@ public class Takeovers implements ProvedAddresses {
      * Whether this membership is a duplicate: the person registered with the invited email address
      * and joined before confirming it. A member who changes to that address later may be a partner.
      */
-    private boolean isDouble(Membership own, Invitation invitation) {
+    private boolean isDuplicate(Membership own, Invitation invitation) {
         Sql registered = Sql.of(REGISTERED_WITH).with(own.accountId(), own.spaceId());
         return own.role() == SpaceRole.MEMBER
                 && own.joinedAt().isAfter(invitation.createdAt())
@@ -280,7 +280,7 @@ public class Takeovers implements ProvedAddresses {
     private boolean wasRemovedSince(Invitation invitation, UUID accountId) {
         Invitee account = new Invitee.Account(accountId);
         Instant removedAt =
-                review.people(invitation.spaceId(), List.of(account)).person(account).changedAt();
+                review.reviewPeople(invitation.spaceId(), List.of(account)).person(account).changedAt();
         return removedAt != null && invitation.sentAt().isBefore(removedAt);
     }
 }

@@ -34,7 +34,7 @@ public class InvitationReview {
 
     /** Ends these people's invalid invitations, leaving each at most one unanswered. */
     @Transactional(TxType.MANDATORY)
-    public InvitationAssessment people(UUID spaceId, Collection<? extends Invitee> invitees) {
+    public InvitationAssessment reviewPeople(UUID spaceId, Collection<? extends Invitee> invitees) {
         InvitationAssessment assessment =
                 primary.call(c ->
                         InvitationAssessment.of(
@@ -45,8 +45,8 @@ public class InvitationReview {
 
     /** Ends a person's invalid invitations, and returns the valid one. It may have expired. */
     @Transactional(TxType.MANDATORY)
-    public Optional<Invitation> person(UUID spaceId, Invitee invitee) {
-        return people(spaceId, List.of(invitee)).valid(invitee);
+    public Optional<Invitation> reviewPerson(UUID spaceId, Invitee invitee) {
+        return reviewPeople(spaceId, List.of(invitee)).valid(invitee);
     }
 
     /**
@@ -62,7 +62,7 @@ public class InvitationReview {
                                 .filter(one -> one.state() == InvitationState.PENDING)
                                 .toList());
         InvitationAssessment assessment =
-                people(
+                reviewPeople(
                         spaceId,
                         backed.stream()
                                 .filter(one -> !isLink(one))
@@ -84,7 +84,7 @@ public class InvitationReview {
      * @return why it has ended; empty if it is valid for this person
      */
     @Transactional(TxType.MANDATORY)
-    public Optional<InvitationEndReason> presentedBy(InvitedPerson person, Invitation invitation) {
+    public Optional<InvitationEndReason> reviewPresented(InvitedPerson person, Invitation invitation) {
         Optional<InvitationEnding> ending =
                 InvitationRules.ending(invitation, person, clock.instant());
         ending.ifPresent(one -> invitations.end(List.of(invitation.id()), one));

@@ -20,7 +20,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class InvitationSweep {
-    private static final int AT_ONCE = 500;
+    private static final int BATCH_SIZE = 500;
     private static final UUID BEFORE_ALL = new UUID(0, 0);
     private static final String SPACES =
             "SELECT DISTINCT space_id FROM invitation WHERE state = 'PENDING' AND expires_at > ?";
@@ -47,20 +47,20 @@ class InvitationSweep {
 
     /** Works in batches, so that the roster is locked only briefly. */
     private void sweep(UUID spaceId) {
-        List<Invitation> some = step(spaceId, BEFORE_ALL);
-        while (some.size() == AT_ONCE) {
-            some = step(spaceId, some.getLast().id());
+        List<Invitation> some = reviewBatch(spaceId, BEFORE_ALL);
+        while (some.size() == BATCH_SIZE) {
+            some = reviewBatch(spaceId, some.getLast().id());
         }
     }
 
-    private List<Invitation> step(UUID spaceId, UUID after) {
+    private List<Invitation> reviewBatch(UUID spaceId, UUID after) {
         return QuarkusTransaction.requiringNew()
                 .call(() -> {
                     ledger.lockExisting(spaceId);
                     List<Invitation> some =
                             primary.call(c ->
                                     Sql.of(NEXT)
-                                            .with(spaceId, after, AT_ONCE)
+                                            .with(spaceId, after, BATCH_SIZE)
                                             .list(c, InvitationRows::invitation));
                     review.keepValid(spaceId, some);
                     return some;

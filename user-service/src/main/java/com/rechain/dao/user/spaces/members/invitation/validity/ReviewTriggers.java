@@ -36,7 +36,7 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
 
     @Override
     public void review(UUID spaceId, UUID accountId) {
-        review.people(spaceId, List.of(new Invitee.Account(accountId)));
+        review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId)));
         Sql sent = Sql.of(SENT).with(accountId).add(" AND space_id = ?", spaceId);
         review.keepBacked(spaceId, primary.call(c -> sent.list(c, InvitationRows::invitation)));
     }
@@ -46,7 +46,7 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
     public void confirmed(UUID accountId, EmailAddress address) {
         primary.call(c -> Sql.of(SPACES).with(address.mailbox()).list(c, row -> Columns.id(row, 1)))
                 .forEach(
-                        spaceId -> review.people(spaceId, List.of(new Invitee.Account(accountId))));
+                        spaceId -> review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId))));
     }
 
     @Override

@@ -92,7 +92,7 @@ class RemovalService {
                 accountId,
                 (spaceId, person, now) -> {
                     if (person != null && person.isBanned()) {
-                        return new AlreadyBanned(present(spaceId, accountId));
+                        return new AlreadyBanned(activeBan(spaceId, accountId));
                     }
                     if (accounts.findActive(accountId).isEmpty()) {
                         return new UnknownPerson();
@@ -103,7 +103,7 @@ class RemovalService {
                     exclude(
                             new MemberRemoved(spaceId, accountId, true, reason, editorId, now),
                             MembershipState.BANNED);
-                    return new Banned(present(spaceId, accountId));
+                    return new Banned(activeBan(spaceId, accountId));
                 });
     }
 
@@ -165,7 +165,7 @@ class RemovalService {
         outbox.append(MemberRemoved.TYPE, removed.spaceId(), removed);
     }
 
-    private BanView present(UUID spaceId, UUID accountId) {
+    private BanView activeBan(UUID spaceId, UUID accountId) {
         return primary.call(c -> RemovalRows.find(c, spaceId, accountId))
                 .orElseThrow(() -> new IllegalStateException("a banned person has no ban"));
     }

@@ -53,9 +53,9 @@ public class ElectorateSizeReads implements ElectorateSizes {
     }
 
     private static boolean differ(
-            List<EligibleInvitee> invitees, BigInteger least, BigInteger most) {
+            List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
         return Stream.concat(
-                                Stream.of(least, most),
+                                Stream.of(min, max),
                                 invitees.stream().map(one -> one.weight().value()))
                         .filter(weight -> weight.signum() > 0)
                         .distinct()

@@ -55,7 +55,7 @@ final class OpenInvitations {
         Map<UUID, UUID> accounts = accounts(connection, spaceId, rows);
         Map<UUID, MembershipHistory> known =
                 MembershipHistory.of(connection, spaceId, Set.copyOf(accounts.values()));
-        Weight usual = WeightLedger.ofNewMember(connection, spaceId);
+        Weight defaultWeight = WeightLedger.ofNewMember(connection, spaceId);
         int decimals = WeightScaleRows.current(connection, spaceId).decimals();
 
         Map<Object, List<Row>> byPerson = new LinkedHashMap<>();
@@ -69,16 +69,16 @@ final class OpenInvitations {
         }
         return byPerson.values().stream()
                 .map(own ->
-                        invitee(own, known.get(accounts.get(own.getFirst().id())), usual, decimals))
+                        invitee(own, known.get(accounts.get(own.getFirst().id())), defaultWeight, decimals))
                 .toList();
     }
 
     private static EligibleInvitee invitee(
             List<Row> invitations,
             @Nullable MembershipHistory history,
-            Weight usual,
+            Weight defaultWeight,
             int decimals) {
-        Weight given = history != null && history.returnsWithoutWeight() ? Weight.ZERO : usual;
+        Weight given = history != null && history.returnsWithoutWeight() ? Weight.ZERO : defaultWeight;
         return new EligibleInvitee(
                 invitations.stream().map(Row::id).toList(),
                 Objects.requireNonNullElse(invitations.getFirst().weight(), given),

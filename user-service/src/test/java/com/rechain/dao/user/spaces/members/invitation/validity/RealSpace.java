@@ -178,7 +178,7 @@ final class RealSpace {
 
     private void giveGuest(EmailAddress address) {
         if (!lockedOut.contains(guest)) {
-            transact(() -> stage.addresses.give(guest.id(), address));
+            transact(() -> stage.addresses.assign(guest.id(), address));
         }
     }
 

@@ -16,7 +16,7 @@ public final class LeaseRows {
     private static final String FREE =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
     // Several leases are read at once, because other instances may take the first ones.
-    public static final int AT_ONCE = 8;
+    public static final int BATCH_SIZE = 8;
 
     private static final String DUE =
             "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s AND of_holders = ? ORDER BY next_attempt_at LIMIT ?"
@@ -46,7 +46,7 @@ public final class LeaseRows {
     public static List<Lease> due(Connection connection, FreezeLane lane, Instant now)
             throws SQLException {
         return Sql.of(DUE)
-                .with(now, now, lane == FreezeLane.HOLDERS, AT_ONCE)
+                .with(now, now, lane == FreezeLane.HOLDERS, BATCH_SIZE)
                 .list(
                         connection,
                         row ->
@@ -84,13 +84,13 @@ public final class LeaseRows {
      *
      * @throws LeaseLostException if the lease is lost
      */
-    static void keep(Connection connection, Lease lease, Instant until) throws SQLException {
+    static void renew(Connection connection, Lease lease, Instant until) throws SQLException {
         if (Sql.of(KEEP).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
             throw new LeaseLostException(lease.proposalId());
         }
     }
 
-    public static int giveBack(
+    public static int release(
             Connection connection, Lease lease, Instant nextAttempt, @Nullable WaitingFor reason)
             throws SQLException {
         return Sql.of(GIVE_BACK)

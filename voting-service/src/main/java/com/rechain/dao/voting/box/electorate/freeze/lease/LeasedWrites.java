@@ -19,7 +19,7 @@ public final class LeasedWrites {
     private final Duration term;
     private final int chunkSize;
     private final Clock clock;
-    private final List<Waiting<?>> waiting = new ArrayList<>();
+    private final List<Waiting<?>> buffered = new ArrayList<>();
     private long renewedAt = System.nanoTime();
 
     /** Writes a part of a list. */
@@ -41,12 +41,12 @@ public final class LeasedWrites {
         this.clock = clock;
     }
 
-    public <T> void inChunks(List<T> all, Writing<T> writing) {
+    public <T> void writeInChunks(List<T> all, Writing<T> writing) {
         for (int from = 0; from < all.size(); from += chunkSize) {
-            waiting.add(
+            buffered.add(
                     new Waiting<>(
                             writing, all.subList(from, Math.min(all.size(), from + chunkSize))));
-            if (waiting.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
+            if (buffered.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
                 transact(_ -> 0);
             }
         }
@@ -64,7 +64,7 @@ public final class LeasedWrites {
         renewedAt = System.nanoTime();
         return finish(
                 connection -> {
-                    LeaseRows.keep(connection, lease, clock.instant().plus(term));
+                    LeaseRows.renew(connection, lease, clock.instant().plus(term));
                     return 1;
                 },
                 work);
@@ -78,12 +78,12 @@ public final class LeasedWrites {
         T result =
                 primary.transact(connection -> {
                     holdsLease.apply(connection);
-                    for (Waiting<?> rows : waiting) {
+                    for (Waiting<?> rows : buffered) {
                         rows.write(connection);
                     }
                     return work.apply(connection);
                 });
-        waiting.clear();
+        buffered.clear();
         return result;
     }
 }

@@ -45,13 +45,13 @@ record CsvText(String rows, int firstLine, char separator) {
             return new CsvText(text, 1, '\t');
         }
         char best = ',';
-        int most = 0;
+        int bestScore = 0;
         for (char separator : (SEPARATORS + BLANK).toCharArray()) {
             int score =
                     lines.stream().mapToInt(line -> score(split(line, separator), separator)).sum();
-            if (score > most) {
+            if (score > bestScore) {
                 best = separator;
-                most = score;
+                bestScore = score;
             }
         }
         List<String> withAt = lines.stream().filter(line -> line.indexOf('@') > 0).toList();
@@ -69,7 +69,7 @@ record CsvText(String rows, int firstLine, char separator) {
 
     /** How much the cells look like a row of a list. A header counts more than all other rows. */
     private static int score(List<String> cells, char separator) {
-        if (cells.size() < 2 || (separator == BLANK && !NumberCell.isOne(cells.getLast()))) {
+        if (cells.size() < 2 || (separator == BLANK && !NumberCell.isNumber(cells.getLast()))) {
             return 0;
         }
         List<ColumnName> names =
@@ -92,7 +92,7 @@ record CsvText(String rows, int firstLine, char separator) {
             String text = line.strip();
             int blank = text.lastIndexOf(BLANK);
             String last = text.substring(blank + 1);
-            return blank < 0 || !(NumberCell.isOne(last) || ColumnName.of(last).isExact())
+            return blank < 0 || !(NumberCell.isNumber(last) || ColumnName.of(last).isExact())
                     ? List.of(text)
                     : List.of(Cells.trim(text.substring(0, blank)).replaceFirst("[:=]$", ""), last);
         }

@@ -69,7 +69,7 @@ final class PastedAddresses {
 
     private static boolean isOfTable(String piece) {
         String cell = piece.replace("\"", "");
-        return NumberCell.isOne(cell) || ColumnName.of(cell).isExact();
+        return NumberCell.isNumber(cell) || ColumnName.of(cell).isExact();
     }
 
     private static void add(Piece piece, List<Piece> pieces) {

@@ -43,7 +43,7 @@ final class BoundedXml extends StreamReaderDelegate {
         switch (event) {
             case START_ELEMENT -> {
                 depth++;
-                noteNames();
+                recordNames();
             }
             case END_ELEMENT -> depth--;
             case PROCESSING_INSTRUCTION -> names.add(getPITarget());
@@ -59,17 +59,17 @@ final class BoundedXml extends StreamReaderDelegate {
         return super.getElementText();
     }
 
-    private void noteNames() {
-        note(getPrefix(), getLocalName());
+    private void recordNames() {
+        recordName(getPrefix(), getLocalName());
         for (int i = 0; i < getAttributeCount(); i++) {
-            note(getAttributePrefix(i), getAttributeLocalName(i));
+            recordName(getAttributePrefix(i), getAttributeLocalName(i));
         }
         for (int i = 0; i < getNamespaceCount(); i++) {
-            note(getNamespacePrefix(i), getNamespaceURI(i));
+            recordName(getNamespacePrefix(i), getNamespaceURI(i));
         }
     }
 
-    private void note(@Nullable String prefix, String name) {
+    private void recordName(@Nullable String prefix, String name) {
         names.add(prefix == null || prefix.isEmpty() ? name : prefix + ":" + name);
     }
 

@@ -19,7 +19,7 @@ final class CellNotes {
     private final Map<Integer, String> comments = new HashMap<>();
 
     /** Records a mailto link. {@code target} is a URL, or a formula that contains one. */
-    void link(int row, int column, String target) {
+    void addLink(int row, int column, String target) {
         Matcher mailto = MAILTO.matcher(target);
         if (mailto.find()
                 && column < RowCollector.MAX_COLUMNS
@@ -28,7 +28,7 @@ final class CellNotes {
         }
     }
 
-    void comment(int row, String text) {
+    void addComment(int row, String text) {
         if (!text.isBlank() && comments.size() < RowCollector.MAX_ROWS) {
             comments.merge(
                     row,

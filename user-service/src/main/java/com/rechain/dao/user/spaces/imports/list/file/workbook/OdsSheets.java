@@ -120,11 +120,11 @@ final class OdsSheets {
         String type = xml.attribute("value-type");
         String value = xml.attribute("value");
         String date = xml.attribute("date-value");
-        sheet.notes().link(row, column, xml.attribute("formula"));
+        sheet.notes().addLink(row, column, xml.attribute("formula"));
         String shown = Cells.trim(text(sheet.notes(), row, column));
         // LibreOffice saves an error such as #REF! with the value 0.
         boolean isNumber =
-                NUMBERS.contains(type) && !shown.startsWith("#") && SheetNumbers.isOne(value);
+                NUMBERS.contains(type) && !shown.startsWith("#") && SheetNumbers.isNumber(value);
         String text =
                 isNumber
                         ? SheetNumbers.text(new BigDecimal(value), type.equals("percentage"))
@@ -134,7 +134,7 @@ final class OdsSheets {
             style = new CellStyle(style.isStruck(), style.colours(), decimals(shown), isPercentage);
         }
         for (int i = column; i < end && !text.isEmpty(); i++) {
-            sheet.cell(i, text, isNumber, hasStruckText ? style.struck() : style);
+            sheet.setCell(i, text, isNumber, hasStruckText ? style.struck() : style);
         }
         return end;
     }
@@ -152,12 +152,12 @@ final class OdsSheets {
         for (int depth = 1; depth > 0; ) {
             int event = xml.reader().next();
             if (event == XMLStreamConstants.START_ELEMENT && xml.is("annotation")) {
-                notes.comment(row, comment());
+                notes.addComment(row, comment());
             } else if (event == XMLStreamConstants.START_ELEMENT) {
                 inParagraph = depth == 1 ? xml.is("p") : inParagraph;
                 depth++;
                 if (inParagraph) {
-                    notes.link(row, column, xml.attribute("href"));
+                    notes.addLink(row, column, xml.attribute("href"));
                     hasStruckText |= style("style-name").isStruck();
                     text.append(
                             switch (xml.name()) {

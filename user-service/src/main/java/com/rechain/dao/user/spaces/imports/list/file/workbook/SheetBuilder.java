@@ -35,7 +35,7 @@ final class SheetBuilder {
         return rows.isFull();
     }
 
-    void cell(int column, String text, boolean isNumber, CellStyle style) {
+    void setCell(int column, String text, boolean isNumber, CellStyle style) {
         if (text.isEmpty()) {
             return;
         }
@@ -85,7 +85,7 @@ final class SheetBuilder {
         for (Merge merge : merges) {
             Row top = byNumber.get(merge.top());
             String text = top == null ? "" : top.cell(merge.column());
-            if (top == null || text.isEmpty() || NumberCell.isOne(text)) {
+            if (top == null || text.isEmpty() || NumberCell.isNumber(text)) {
                 continue;
             }
             Map<Integer, Row> covered = byNumber.subMap(merge.top(), false, merge.bottom(), true);

@@ -16,7 +16,7 @@ final class SheetNumbers {
 
     private SheetNumbers() {}
 
-    static boolean isOne(String stored) {
+    static boolean isNumber(String stored) {
         return STORED.matcher(stored).matches();
     }
 

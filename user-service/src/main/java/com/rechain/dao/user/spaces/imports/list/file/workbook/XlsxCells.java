@@ -41,16 +41,16 @@ final class XlsxCells {
     void read(XmlCursor xml, int row, int column, SheetBuilder sheet) throws XMLStreamException {
         String type = xml.attribute("t");
         XlsxStyles.Format format = styles.get(xml.number("s", 0));
-        Text text = content(xml, type, formula -> sheet.notes().link(row, column, formula));
+        Text text = content(xml, type, formula -> sheet.notes().addLink(row, column, formula));
         String value = text.value();
-        boolean isNumber = (type.isEmpty() || type.equals("n")) && SheetNumbers.isOne(value);
+        boolean isNumber = (type.isEmpty() || type.equals("n")) && SheetNumbers.isNumber(value);
         if (isNumber && format.isDate()) {
             value = date(Double.parseDouble(value));
         } else if (isNumber) {
             value = SheetNumbers.text(new BigDecimal(value), format.style().isPercentage());
         }
         CellStyle style = text.isStruck() ? format.style().struck() : format.style();
-        sheet.cell(column, value, isNumber && !format.isDate(), style);
+        sheet.setCell(column, value, isNumber && !format.isDate(), style);
     }
 
     /** Formats values below one day as a time, so they are not taken for a past leaving date. */

@@ -111,7 +111,7 @@ final class XlsxSheets {
                 String cell = xml.is("hyperlink") ? xml.attribute("ref").split(":", 2)[0] : "";
                 if (REFERENCE.matcher(cell).matches()) {
                     String target = related.getOrDefault(xml.attribute("id"), "");
-                    sheet.notes().link(row(cell), column(cell), target);
+                    sheet.notes().addLink(row(cell), column(cell), target);
                 }
                 row = readElement(xml, sheet, row);
                 requireTime(deadline, maxTime);
@@ -147,7 +147,7 @@ final class XlsxSheets {
         }
         for (XmlCursor xml = archive.xml(part.get()); xml.nextWithin("comments"); ) {
             if (xml.is("comment")) {
-                notes.comment(row(xml.attribute("ref")), XlsxCells.plainText(xml));
+                notes.addComment(row(xml.attribute("ref")), XlsxCells.plainText(xml));
             }
         }
     }
