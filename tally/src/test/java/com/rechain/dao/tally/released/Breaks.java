@@ -6,6 +6,7 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.filter.JavadocLikePackageFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiMethod;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import java.io.IOException;
@@ -28,7 +29,8 @@ import java.util.zip.ZipFile;
 /**
  * Lists the changes that break programs written against a release. japicmp finds the source and
  * binary breaks of members. It accepts new enum constants, record components and cases of sealed
- * types, which break switches and patterns, so this class compares those itself.
+ * types, which break switches and patterns, and other type arguments in a result. So this class
+ * compares those itself.
  */
 final class Breaks {
     private Breaks() {}
@@ -67,6 +69,13 @@ final class Breaks {
             type.getConstructors().forEach(one -> add(breaks, name + "#new", one));
             type.getMethods().forEach(one -> add(breaks, name + "#" + one.getName(), one));
             type.getFields().forEach(one -> add(breaks, name + "#" + one.getName(), one));
+            for (JApiMethod method : type.getMethods()) {
+                String was = method.getOldMethod().map(one -> one.getGenericSignature()).orElse(null);
+                String is = method.getNewMethod().map(one -> one.getGenericSignature()).orElse(was);
+                if (was != null && !was.equals(is)) {
+                    breaks.add(name + "#" + method.getName() + " changes its type arguments");
+                }
+            }
             List<String> before = shapesBefore.getOrDefault(name, List.of());
             List<String> after = shapesNow.getOrDefault(name, before);
             if (!before.equals(after)) {

@@ -27,6 +27,7 @@ class PlantedBreaksTest {
                 public static void method() {}
                 protected void hook() {}
                 public void read() {}
+                public java.util.List<String> names() { return null; }
             }
             """;
     private static final String BROKEN =
@@ -39,6 +40,7 @@ class PlantedBreaksTest {
                 public sealed interface Shape { record Dot() implements Shape {} record Line() implements Shape {} }
                 public interface Listener { void hear(); }
                 public void read() throws Exception {}
+                public java.util.List<Long> names() { return null; }
             }
             """;
 
@@ -59,6 +61,7 @@ class PlantedBreaksTest {
                         "rules.Library#field FIELD_REMOVED",
                         "rules.Library#new CONSTRUCTOR_REMOVED",
                         "rules.Library#method METHOD_REMOVED",
+                        "rules.Library#names changes its type arguments",
                         "rules.Library#hook METHOD_REMOVED",
                         "rules.Library#read METHOD_NOW_THROWS_CHECKED_EXCEPTION");
     }
