@@ -29,7 +29,9 @@ const HASHED_FIELDS =
 
 /** Whether the receipt's hash matches its content. Extra fields fail, or a log record could pass as a receipt. */
 export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]): Promise<boolean> {
-  return HASHED_FIELDS.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash;
+  return (
+    HASHED_FIELDS.test(Object.keys(ballot).sort().join()) && (await sha256Hex(canonicalJson(ballot))) === ballotHash
+  );
 }
 
 /** The hash of the ballot's label: the log record just before the ballot, which names its voter. */

@@ -62,7 +62,11 @@ function describeOverallTurnout({ cast, eligible }: ResultDocument, { scale, rul
 }
 
 /** The turnout among those present, including represented members. Uses weights if the headcount is unknown. */
-function describeHallTurnout({ cast, eligible }: ResultDocument, { scale, rules }: TallyViewModel, known?: number): string {
+function describeHallTurnout(
+  { cast, eligible }: ResultDocument,
+  { scale, rules }: TallyViewModel,
+  known?: number,
+): string {
   const { voters = "0", weight = "0" } = eligible.present ?? {};
   const isOneEach = rules.oneMemberOneVote || (!scale.weightDecimals && weight === voters);
   const voted = cast.weight === weight ? voters : isOneEach ? BigInt(cast.weight) / unitWeight(scale) : known;

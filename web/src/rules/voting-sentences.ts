@@ -182,7 +182,9 @@ export function weight(rule: Threshold, scale: WeightScale): string {
 
 /** "at least 20% of the members" */
 export function people(rule: Threshold): string {
-  return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, { much: formatThreshold(rule) });
+  return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, {
+    much: formatThreshold(rule),
+  });
 }
 
 /** "more than 50%" */

@@ -39,7 +39,8 @@ function questionsOf({ rules: { system, method = {} }, choices }: SecretVote): Q
     const answers = ["0", ...optionNumbers(Number(method.most)).map(String)];
     return options.map((option) => ({ answers, min: 1, max: 1, question: `points for option ${option}` }));
   }
-  const maxApprovals = system === "approval" || system === "budget" ? Number(method.mostApprovals ?? 0) || options.length : 1;
+  const maxApprovals =
+    system === "approval" || system === "budget" ? Number(method.mostApprovals ?? 0) || options.length : 1;
   const max = Math.min(maxApprovals, options.length);
   return [{ answers: options.map(String), ...(method.none && { blank: true }), min: 1, max, question: "options" }];
 }

@@ -54,7 +54,9 @@ export async function signBallot(
   if (question && !(await confirmRevision(question, revision))) {
     return null;
   }
-  const signed = isRetry ? await signAgainIfNeeded(last) : await sign(wallet, memory, typedAs(revision), ballot, highest);
+  const signed = isRetry
+    ? await signAgainIfNeeded(last)
+    : await sign(wallet, memory, typedAs(revision), ballot, highest);
   for (const one of missing) {
     await castEarlier(wallet, memory, one);
   }

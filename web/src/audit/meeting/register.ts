@@ -55,7 +55,11 @@ function surplus(one: MeetingVote, { records, excluded }: MeetingVote): bigint {
  *
  * @param unchanged the votes whose new voters can only be invitees who have accepted
  */
-function markChangedVoters(votes: readonly MeetingVote[], isOfWeights: boolean, unchanged: ReadonlySet<MeetingVote>): void {
+function markChangedVoters(
+  votes: readonly MeetingVote[],
+  isOfWeights: boolean,
+  unchanged: ReadonlySet<MeetingVote>,
+): void {
   let before = new Map<string, bigint>();
   let alwaysExcluded = votes[0]?.excluded ?? [];
   for (const vote of votes) {

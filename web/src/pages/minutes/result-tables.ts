@@ -57,7 +57,9 @@ function electionTable({ winners, eligible, election }: ResultDocument, model: T
     if (eligible.withdrawn?.includes(choice)) {
       return minutesText("withdrawn");
     }
-    return minutesText(winners.includes(choice) ? "yes" : election?.secondRound?.includes(choice) ? "second-round" : "no");
+    return minutesText(
+      winners.includes(choice) ? "yes" : election?.secondRound?.includes(choice) ? "second-round" : "no",
+    );
   };
   const scores = rankedScores(model);
   const [head = [], ...rows] = scoreTable({ ...model, scores });

@@ -98,7 +98,9 @@ function plainToken(token: MarkedToken): string {
     case "image":
       return fileKeyOf(token.href) ? "" : decodeEntities(token.text);
     case "link":
-      return plainText(token.tokens) + (/^https?:/.test(token.href) && token.href !== token.text ? ` (${token.href})` : "");
+      return (
+        plainText(token.tokens) + (/^https?:/.test(token.href) && token.href !== token.text ? ` (${token.href})` : "")
+      );
     default:
       return "text" in token ? token.text : "\n";
   }

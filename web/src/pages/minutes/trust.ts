@@ -17,7 +17,9 @@ export function trust({ proposal, result: { result }, statement, names }: Decide
       ? [
           {
             type: "FACTS" as const,
-            rows: fitted([...trustRows(verdict), ...waiverRows(verdict, names)].map(({ label, value }) => [label, value])),
+            rows: fitted(
+              [...trustRows(verdict), ...waiverRows(verdict, names)].map(({ label, value }) => [label, value]),
+            ),
           },
           ...paragraphs(remarksOf(verdict).join(" ")),
         ]

@@ -15,7 +15,9 @@ interface Props {
 /** The admins' button and dialog that take a candidate out of an election. */
 export default function WithdrawCandidate({ proposal: { id, choices, rules, withdrawn = [] }, onWithdrawn }: Props) {
   const noneChoice = noneOption(rules ?? {}, choices.length);
-  const standing = optionNumbers(choices.length).filter((option) => option !== noneChoice && !withdrawn.includes(option));
+  const standing = optionNumbers(choices.length).filter(
+    (option) => option !== noneChoice && !withdrawn.includes(option),
+  );
   const send = async ({ choice = "" }) => {
     const { data } = await api.put("/api/v1/proposals/{id}/withdrawals/{choice}", {
       path: { id, choice: Number(choice) },

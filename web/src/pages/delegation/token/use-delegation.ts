@@ -57,14 +57,20 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
 
   const holder = wallet?.address ?? null;
   const delegateOnChain = chainState?.of === holder ? chainState.delegate : null;
-  const daily = useGet(chainState?.of === holder && !delegateOnChain ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null, {
-    path: { idOrSlug: spaceId, address: holder ?? "" },
-  }).data;
+  const daily = useGet(
+    chainState?.of === holder && !delegateOnChain ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null,
+    {
+      path: { idOrSlug: spaceId, address: holder ?? "" },
+    },
+  ).data;
   const current = delegateOnChain ?? (daily && (daily.delegate ?? holder));
   // Detect success from the token contract: a Safe or a sped-up transaction never gets a receipt for this hash.
   const sent: Delegation["sent"] =
     lastSent?.from === holder
-      ? { ...lastSent, state: delegateOnChain === lastSent.to ? "done" : chainState?.failed === lastSent ? "failed" : "waiting" }
+      ? {
+          ...lastSent,
+          state: delegateOnChain === lastSent.to ? "done" : chainState?.failed === lastSent ? "failed" : "waiting",
+        }
       : null;
   usePolling(readChain, sent?.state === "waiting");
 

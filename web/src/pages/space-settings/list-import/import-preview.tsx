@@ -40,7 +40,9 @@ export function ImportPreview({ slug, meanings, summary, people, format, send, .
   }, [preview]);
   const isAnswered = preview.questions.every(({ parameter, chosen }) => chosen || parameter === "confirmRoles");
   const hasRows = preview.people + preview.leftOut.length + (preview.change?.unchanged ?? 0) > 0;
-  const invalidRowCount = new Set(preview.leftOut.filter((row) => row.invalid).map((row) => `${row.number} ${row.text}`)).size;
+  const invalidRowCount = new Set(
+    preview.leftOut.filter((row) => row.invalid).map((row) => `${row.number} ${row.text}`),
+  ).size;
   return (
     <div ref={root} class="stack list-preview" tabIndex={-1} aria-busy={list.isLoading}>
       <ImportQuestions list={list} slug={slug} />

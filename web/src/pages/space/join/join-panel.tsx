@@ -22,7 +22,12 @@ export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange()
   }
   if (requestedAt && !isGuest) {
     return (
-      <PendingJoinRequest space={space} at={requestedAt} onWithdraw={() => setRequestedAt(null)} onAgain={() => setAsking(true)} />
+      <PendingJoinRequest
+        space={space}
+        at={requestedAt}
+        onWithdraw={() => setRequestedAt(null)}
+        onAgain={() => setAsking(true)}
+      />
     );
   }
   if (space.joining === "INVITATION") {

@@ -20,7 +20,9 @@ export async function placeReceipt(kept: KeptReceipt, source: ArchiveSource): Pr
   const { receipt, receiptSignature } = kept;
   const { readVote, verifyArchive } = await import("../../../audit/verify/verify-vote");
   const archive = await Archive.open(source);
-  const voteArchive = archive.votes.includes(receipt.proposalId) ? await nestedArchive(archive, receipt.proposalId) : source;
+  const voteArchive = archive.votes.includes(receipt.proposalId)
+    ? await nestedArchive(archive, receipt.proposalId)
+    : source;
   const vote = (await Archive.open(voteArchive)).has("vote.json") ? await readVote(voteArchive) : null;
   if (vote?.id !== receipt.proposalId) {
     return null;

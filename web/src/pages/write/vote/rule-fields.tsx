@@ -78,7 +78,9 @@ function RuleSelect({ name, path, scale, own, defaultValue, options, onChange }:
       value={current}
       onChange={({ currentTarget }) => onChange(currentTarget.value)}
     >
-      <option value="">{defaultLabel === undefined ? text("rules.usual") : text("rules.usual.is", { what: defaultLabel })}</option>
+      <option value="">
+        {defaultLabel === undefined ? text("rules.usual") : text("rules.usual.is", { what: defaultLabel })}
+      </option>
       {!isKnown && <option value={current}>{text("rules.other")}</option>}
       {all.map(([value, label]) =>
         label === defaultLabel && value !== current ? null : (

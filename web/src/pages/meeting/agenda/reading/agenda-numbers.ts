@@ -35,7 +35,8 @@ function count(items: readonly Outlined[], keepsOwn: boolean): AgendaEntry[] {
     const depth = level === null ? 0 : open.findIndex((one) => one.level === level) >>> 0;
     const parent = open.slice(0, depth).at(-1)?.at ?? null;
     const count = (own && parent === null && mark?.count) || (open[depth]?.count ?? 0) + 1;
-    const number = parent === null ? (own ?? String(count)) : subItemNumber(entries[parent]?.number ?? "", own, mark, count);
+    const number =
+      parent === null ? (own ?? String(count)) : subItemNumber(entries[parent]?.number ?? "", own, mark, count);
     open = [...open.slice(0, depth), { level, at, count }];
     entries.push({ title, number: number.length > MAX_LENGTH ? String(at + 1) : number, parent });
   }

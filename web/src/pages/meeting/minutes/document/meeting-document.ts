@@ -19,7 +19,10 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
     meeting.origin?.kind === "REHEARSAL" ? "document.rehearsal" : record.minutes ? "document" : "document.draft";
   // The title is also at the foot of every page.
   const title = text(kind, { title: meeting.details.title });
-  const closing = section(text("closing"), [...closingBlocks(records), ...(kind === "document" ? linesToSign(records) : [])]);
+  const closing = section(text("closing"), [
+    ...closingBlocks(records),
+    ...(kind === "document" ? linesToSign(records) : []),
+  ]);
   const parts = volumes([
     ...opening(records),
     ...attendanceList(records),

@@ -53,7 +53,10 @@ export default function ChangeList({ before, after, facts, scale, register }: Pr
     <ul class="roll plan-changes">
       {details.map((name) => (
         <Change key={name} label={labelOf(name)}>
-          <Replaced before={[formatDetail(before, name, facts, scale)]} after={[formatDetail(after, name, facts, scale)]} />
+          <Replaced
+            before={[formatDetail(before, name, facts, scale)]}
+            after={[formatDetail(after, name, facts, scale)]}
+          />
         </Change>
       ))}
       {items.map(({ before: old, after: item }, i) =>

@@ -75,7 +75,9 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
     hasLetters &&
       !details.paper && {
         warning: text("letters-without-paper"),
-        remedy: hasTwoOfficers(officers) ? fixButton(text("remedy.paper"), { paper: true }) : edit(text("remedy.teller")),
+        remedy: hasTwoOfficers(officers)
+          ? fixButton(text("remedy.paper"), { paper: true })
+          : edit(text("remedy.teller")),
       },
   ].flatMap((one) => one || []);
   return warnings.length === 0 ? null : (

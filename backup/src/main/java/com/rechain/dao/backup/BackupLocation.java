@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 /**
  * The location of a backup: a file, or an object such as {@code s3://bucket/backups/monday.zip}.
  * For a folder, or a URL that ends with a slash, the file is named after the current time.
+ *
  * @param storage the folder, or the bucket with a key prefix
  * @param name the name of the file in that storage
  */
@@ -40,7 +41,9 @@ record BackupLocation(Storage storage, String name) implements AutoCloseable {
             int folder = path.lastIndexOf('/') + 1;
             Storage storage =
                     Storages.bucket(
-                            access, path.substring(0, bucketEnd), path.substring(bucketEnd + 1, folder));
+                            access,
+                            path.substring(0, bucketEnd),
+                            path.substring(bucketEnd + 1, folder));
             return new BackupLocation(storage, nameOrTimestamp(path.substring(folder), now));
         }
         Path file = Path.of(address).toAbsolutePath();

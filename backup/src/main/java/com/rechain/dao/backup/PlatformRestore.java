@@ -48,9 +48,10 @@ final class PlatformRestore implements AutoCloseable {
 
     /**
      * Checks the backup and the platform, then restores everything. Returns a summary for the user.
+     *
      * @param replace whether existing data may be deleted
      * @throws BackupException with a message that gives the cause and says whether data were
-     * deleted
+     *     deleted
      */
     String run(ArchiveReader backup, boolean replace) {
         try {

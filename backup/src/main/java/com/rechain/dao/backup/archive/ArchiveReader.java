@@ -43,8 +43,9 @@ public final class ArchiveReader {
     /**
      * Reads the whole backup, and passes on all entries except the manifest and the checksums. The
      * entries are verified only once this method returns.
+     *
      * @throws BackupException if the backup is damaged, incomplete, from a later version, or has
-     * changed since the previous pass
+     *     changed since the previous pass
      */
     public Manifest read(Entries entries) throws IOException {
         StringBuilder found = new StringBuilder();
@@ -77,7 +78,8 @@ public final class ArchiveReader {
     }
 
     /** Passes on an entry, and returns its checksum. */
-    private static byte[] readEntry(String name, InputStream zip, Entries entries) throws IOException {
+    private static byte[] readEntry(String name, InputStream zip, Entries entries)
+            throws IOException {
         MessageDigest digest = Checksum.sha256();
         InputStream content = new Content(new DigestInputStream(zip, digest));
         entries.next(name, content);

@@ -25,6 +25,7 @@ public record Manifest(int format, String takenAt, Map<String, Schema> schemas, 
 
     /**
      * The origin of one schema.
+     *
      * @param server the kind of database server, such as {@code MySQL}
      * @param migration the latest migration that was applied
      */

@@ -14,7 +14,8 @@ import java.util.List;
  * exports its age as a metric for an alert.
  */
 public final class LastBackupTime {
-    private static final String UPDATE_TIME = "UPDATE installation SET backed_up_at = ? WHERE id = 1";
+    private static final String UPDATE_TIME =
+            "UPDATE installation SET backed_up_at = ? WHERE id = 1";
     private static final int UNKNOWN_COLUMN = 1054;
 
     private LastBackupTime() {}

@@ -8,6 +8,7 @@ import java.util.Properties;
 
 /**
  * The JDBC URL and account for the schema of a service.
+ *
  * @param url the JDBC URL of the primary, the same as in the service's configuration
  * @param username the account that owns the schema
  */

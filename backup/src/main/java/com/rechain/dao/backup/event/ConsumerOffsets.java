@@ -18,7 +18,9 @@ public final class ConsumerOffsets implements AutoCloseable {
     private final KafkaAdmin kafka;
     private final List<Schema> schemas;
 
-    /** @param settings the properties of the Kafka client */
+    /**
+     * @param settings the properties of the Kafka client
+     */
     public ConsumerOffsets(Map<String, Object> settings, List<Schema> schemas) {
         this.kafka = new KafkaAdmin(settings);
         this.schemas = List.copyOf(schemas);
@@ -26,6 +28,7 @@ public final class ConsumerOffsets implements AutoCloseable {
 
     /**
      * Waits until no service is connected. Kafka notices a killed consumer only after a delay.
+     *
      * @throws BackupException if a service is still connected after the timeout
      */
     public void awaitNoConsumers() {

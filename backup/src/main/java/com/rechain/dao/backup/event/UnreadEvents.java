@@ -24,12 +24,14 @@ public final class UnreadEvents implements AutoCloseable {
 
     /**
      * A range of offsets in a partition.
+     *
      * @param end the offset after the last event
      */
     record Range(long begin, long end) {}
 
     /**
      * Connects, so that {@link #mark} takes only a moment.
+     *
      * @param settings the properties of the Kafka client
      */
     public UnreadEvents(Map<String, Object> settings, List<Schema> schemas) {

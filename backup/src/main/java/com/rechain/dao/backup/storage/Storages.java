@@ -12,6 +12,7 @@ public final class Storages {
 
     /**
      * The objects of an S3 bucket whose keys begin with a prefix.
+     *
      * @param prefix such as {@code backups/}; may be empty
      */
     public static Storage bucket(S3Access access, String bucket, String prefix) {

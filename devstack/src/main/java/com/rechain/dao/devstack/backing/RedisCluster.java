@@ -24,7 +24,7 @@ public final class RedisCluster implements AutoCloseable {
 
     /**
      * @param ports ports of the nodes. Instances created with the same folder and ports control the
-     * same servers.
+     *     same servers.
      */
     public RedisCluster(Path state, Binaries binaries, List<Integer> ports) {
         Path program = binaries.redis();
@@ -59,7 +59,8 @@ public final class RedisCluster implements AutoCloseable {
             RedisAdminClient.send(
                     port(0), "CLUSTER", "MEET", "127.0.0.1", Integer.toString(port(i)));
         }
-        if (!Await.until(START_TIMEOUT, () -> nodes.stream().allMatch(RedisCluster::knowsAllSlots))) {
+        if (!Await.until(
+                START_TIMEOUT, () -> nodes.stream().allMatch(RedisCluster::knowsAllSlots))) {
             throw new LaunchException(
                     "The nodes of the Redis Cluster did not connect to each other.");
         }

@@ -33,7 +33,7 @@ public final class RedisSentinels implements AutoCloseable {
 
     /**
      * @param ports ports of the primary, the replica and the sentinels. Instances created with the
-     * same folder and ports control the same servers.
+     *     same folder and ports control the same servers.
      */
     public RedisSentinels(Path state, Binaries binaries, List<Integer> ports) {
         Path program = binaries.redis();
@@ -63,7 +63,9 @@ public final class RedisSentinels implements AutoCloseable {
     public void start() {
         all().forEach(ProcessServer::start);
         all().forEach(server -> server.awaitReady(START_TIMEOUT));
-        if (!Await.until(START_TIMEOUT, () -> sentinels.stream().allMatch(RedisSentinels::knowsReplicaAndPeers))) {
+        if (!Await.until(
+                START_TIMEOUT,
+                () -> sentinels.stream().allMatch(RedisSentinels::knowsReplicaAndPeers))) {
             throw new LaunchException("The sentinels did not connect to each other.");
         }
     }

@@ -36,6 +36,7 @@ public final class JarFiles {
 
     /**
      * Throws if any of the files is missing or damaged, and names those files.
+     *
      * @param remedy a sentence that tells the user how to fix it
      */
     public static void require(String program, List<Path> files, String remedy) {
@@ -49,7 +50,9 @@ public final class JarFiles {
                         .map(Path::toString)
                         .collect(Collectors.joining(", "));
         String others =
-                unusable.size() > MAX_NAMES_SHOWN ? " and %d more".formatted(unusable.size() - MAX_NAMES_SHOWN) : "";
+                unusable.size() > MAX_NAMES_SHOWN
+                        ? " and %d more".formatted(unusable.size() - MAX_NAMES_SHOWN)
+                        : "";
         throw new LaunchException(
                 "%s cannot start, because files are missing or damaged: %s%s. %s"
                         .formatted(program, names, others, remedy));

@@ -14,6 +14,7 @@ import java.util.Base64;
 /**
  * A pinned npm package from which single files are extracted. The npm client downloads it, so the
  * machine's mirror and proxy apply. No script of the package runs.
+ *
  * @param spec name and version, such as {@code viem@2.58.8}
  * @param sha512 the checksum of the tarball in Base64, as in {@code npm view <spec> dist.integrity}
  */

@@ -116,7 +116,8 @@ public final class CachesCommand implements Callable<Integer> {
             if (tag != null && key != null) {
                 throw new LaunchException("Pass a tag or a key, not both.");
             }
-            return sendToOneInstancePerService(client -> client.purge(cacheName(), tag, key), "purged");
+            return sendToOneInstancePerService(
+                    client -> client.purge(cacheName(), tag, key), "purged");
         }
     }
 

@@ -31,7 +31,8 @@ final class DownCommand implements Callable<Integer> {
     public Integer call() {
         Console console = new Console(spec.commandLine().getOut());
         Workspace workspace = Workspace.here();
-        boolean launcherStopped = workspace.launcher().process().map(this::stopLauncher).orElse(false);
+        boolean launcherStopped =
+                workspace.launcher().process().map(this::stopLauncher).orElse(false);
         Map<String, ProcessHandle> leftovers = workspace.children();
         terminate(leftovers.values());
         leftovers.keySet().forEach(name -> workspace.pidFile(name).delete());
@@ -42,7 +43,10 @@ final class DownCommand implements Callable<Integer> {
                         .filter(_ -> Docker.answers())
                         .map(Containers::remove)
                         .orElse(false);
-        console.print(launcherStopped || removed || !leftovers.isEmpty() ? "Stopped." : "Nothing is running.");
+        console.print(
+                launcherStopped || removed || !leftovers.isEmpty()
+                        ? "Stopped."
+                        : "Nothing is running.");
         return 0;
     }
 

@@ -68,6 +68,7 @@ final class LocalDemo {
 
     /**
      * Registers the accounts shown in the welcome message, if the demo is wanted and incomplete.
+     *
      * @return a task that creates the remaining demo data while the platform is in use
      */
     Runnable prepare(String url, boolean withChain, Console console) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * The whole platform on this machine: backing servers and services, on their well-known ports.
+ *
  * <p>media-service and notification-service start after the others, so that they do not slow the
  * start. Running them at a low priority instead would let a browser on the same machine delay mail
  * for minutes.

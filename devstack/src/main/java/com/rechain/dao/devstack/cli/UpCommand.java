@@ -125,7 +125,10 @@ final class UpCommand implements Callable<Integer> {
      * the first mails would wait for it.
      */
     private void complete(
-            Runnable remainingDemo, LocalStack stack, BackgroundTraining training, Console console) {
+            Runnable remainingDemo,
+            LocalStack stack,
+            BackgroundTraining training,
+            Console console) {
         try {
             remainingDemo.run();
             stack.awaitAll();

@@ -14,7 +14,9 @@ final class WelcomeMessage {
     private final String url;
     private final Console console;
 
-    /** @param url the gateway's URL */
+    /**
+     * @param url the gateway's URL
+     */
     WelcomeMessage(String url, Console console) {
         // Browsers accept passkeys only for host names, not for IP addresses.
         this.url = url.replace("127.0.0.1", "localhost");
@@ -47,8 +49,9 @@ final class WelcomeMessage {
 
     /**
      * Warns that the services run with the C1 compiler only.
+     *
      * @param untilTrained true if that is because training is pending, false if the user asked for
-     * it
+     *     it
      */
     void showSlowerRun(boolean untilTrained) {
         console.print(

@@ -102,6 +102,7 @@ public final class ApiClient {
      * Reads a resource and updates it with {@code If-Match}. If {@link #withAttempts} enabled
      * retries, it starts over after a 412, which means that another user changed the resource or
      * that an unanswered attempt was stored.
+     *
      * @param change builds the request body from the current resource
      */
     public Reply update(String method, String path, Function<JsonNode, Object> change) {

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * A user with an access token.
+ *
  * @param api a client that sends the user's access token
  */
 public record SignedIn(UUID id, String handle, String accessToken, ApiClient api) {

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 public interface ContainerRunner {
     /**
      * Creates the server without starting it.
+     *
      * @param answers checks whether the server is ready
      */
     BackingServer server(ContainerSpec spec, Containers containers, BooleanSupplier answers);

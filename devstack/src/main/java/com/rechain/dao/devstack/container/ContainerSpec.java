@@ -6,6 +6,7 @@ import java.util.Optional;
 
 /**
  * How to run a backing server in a container.
+ *
  * @param name name for users, and host name for the other containers
  * @param hostPort the server's port on the loopback interface of this machine
  * @param port the server's port in the container

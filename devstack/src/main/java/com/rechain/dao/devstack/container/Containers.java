@@ -80,7 +80,8 @@ public final class Containers {
                                     + " with ./dao reset.")
                             .formatted(prefix));
         }
-        List<String[]> cleanUp = new ArrayList<>(List.of(removeContainersArgs(), removeNetworkArgs()));
+        List<String[]> cleanUp =
+                new ArrayList<>(List.of(removeContainersArgs(), removeNetworkArgs()));
         if (lifetime != Lifetime.PERSISTENT) {
             cleanUp.add(removeVolumesArgs());
         }

@@ -129,7 +129,9 @@ final class DemoCommunity {
         if (changes.isEmpty()) {
             return;
         }
-        founder().update("PUT", path() + "/settings", current -> changed(current, changes)).orFail();
+        founder()
+                .update("PUT", path() + "/settings", current -> changed(current, changes))
+                .orFail();
     }
 
     private static ObjectNode changed(JsonNode version, Map<String, Object> changes) {

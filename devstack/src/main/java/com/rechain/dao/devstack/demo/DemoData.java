@@ -72,6 +72,7 @@ public final class DemoData {
     /**
      * Creates the first space with its running votes, which users see first. Pictures come later,
      * because media-service may still be starting.
+     *
      * @return a task that creates everything else and ends when the short votes have a result
      */
     public Runnable begin() {

@@ -44,7 +44,8 @@ final class DemoMeeting {
         String id =
                 known.isTextual()
                         ? known.asText()
-                        : DemoVote.postIdempotently(chair, MEETINGS, draft(script, community, now)).text("id");
+                        : DemoVote.postIdempotently(chair, MEETINGS, draft(script, community, now))
+                                .text("id");
         new DemoMeeting(script, community, id).begin(awaited, now);
     }
 

@@ -19,6 +19,7 @@ public record DemoScript(
     /**
      * The handles of the accounts that {@code ./dao up} offers for signing in. The demo casts their
      * ballots only in short votes, and leaves the others for the user.
+     *
      * @param admin an owner or admin of the first space
      * @param operator an operator of the platform
      */

@@ -47,7 +47,9 @@ final class DemoVote {
         Duration period = script.votingPeriod().plus(extraTime);
         ApiClient author = community.member(script.author()).api();
         Map<String, Object> draft = draft(script, community, period, clock.instant());
-        String path = "/api/v1/proposals/" + postIdempotently(author, "/api/v1/proposals", draft).text("id");
+        String path =
+                "/api/v1/proposals/"
+                        + postIdempotently(author, "/api/v1/proposals", draft).text("id");
         DemoVote vote = new DemoVote(script, community, path, period);
         vote.sign(postIdempotently(author, path + "/publish", Map.of()));
         return vote;
@@ -117,7 +119,8 @@ final class DemoVote {
         if (parentId != null) {
             body.put("parentId", parentId);
         }
-        Reply added = postIdempotently(community.member(comment.by()).api(), path + "/comments", body);
+        Reply added =
+                postIdempotently(community.member(comment.by()).api(), path + "/comments", body);
         comment.answers().forEach(answer -> comment(answer, added.text("id")));
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 
 /**
  * A meeting of the demo that is under way: its first motion is decided, and the second is open.
+ *
  * @param plan the body of the request that creates it, without space, time and officers
  * @param present the members who are checked in
  * @param proxies maps each absent member to their proxy holder

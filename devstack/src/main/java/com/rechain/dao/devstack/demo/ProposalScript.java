@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A proposal of the demo. All fields are optional in the file, except {@code author}, {@code
  * title}, {@code body}, {@code system} and {@code lasts}.
+ *
  * @param author the handle of the member who writes it
  * @param body Markdown, line by line. A picture is on a line of its own, with the file name of a
- * {@link com.rechain.dao.devstack.demo.picture.Drawing} as its URL
+ *     {@link com.rechain.dao.devstack.demo.picture.Drawing} as its URL
  * @param rules overrides of the space's rules
  * @param startsIn time from now until the vote opens, ISO 8601; null if it opens at once
  * @param lasts time voting is open, ISO 8601
@@ -46,6 +47,7 @@ public record ProposalScript(
 
     /**
      * A group of identical ballots, as in the vote files of {@code ./dao tally}.
+     *
      * @param count how many members vote like this; 0 is the same as 1
      * @param by the voter's handle; null for any members
      * @param reason the reason given with the ballot

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A space of the demo. All fields are optional in the file, except {@code founding} and {@code
  * members}.
+ *
  * @param founding the body of the request that creates the space
  * @param logo the file name of a {@link com.rechain.dao.devstack.demo.picture.Drawing}; null for
- * none
+ *     none
  * @param cover the same for the wide picture above the space
  * @param settings overrides of the template's settings
  * @param members the members by role and weight; the first one founds the space
@@ -44,6 +45,7 @@ public record SpaceScript(
 
     /**
      * A delegation of all of a member's weight. The delegate must not delegate further.
+     *
      * @param topic the label of the proposals to which it applies; null for all proposals
      */
     public record Delegation(String from, String to, @Nullable String topic) {

@@ -1,5 +1,6 @@
 /**
  * The demo data that {@code ./dao up} creates through the public API.
+ *
  * <p>{@code demo.json} has all texts, people and ballots. {@link
  * com.rechain.dao.devstack.demo.DemoScript} reads it, and {@link
  * com.rechain.dao.devstack.demo.DemoData} creates the data: accounts, then for each space its

@@ -37,7 +37,8 @@ record ServiceImage(ServiceName service, String tag) {
                         "--volume=" + folder + ":" + SHARED);
         Stream<String> handedOver =
                 variables.stream().sorted().flatMap(name -> Stream.of("--env", name));
-        Path cache = Path.of(SHARED).resolve(ServiceJvm.trainingOutput(folder, service).getFileName());
+        Path cache =
+                Path.of(SHARED).resolve(ServiceJvm.trainingOutput(folder, service).getFileName());
         Stream<String> program =
                 Stream.of(
                         "--entrypoint=/bin/sh",

@@ -97,7 +97,8 @@ final class ServiceJvm {
                             .filter(AotCache::exists)
                             .findFirst()
                             .map(cache -> "-XX:AOTCache=" + cache.file());
-            case TRAIN -> Optional.of("-XX:AOTCacheOutput=" + trainingOutput(settings.state(), service));
+            case TRAIN ->
+                    Optional.of("-XX:AOTCacheOutput=" + trainingOutput(settings.state(), service));
             case OFF -> Optional.empty();
         };
     }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A received mail.
+ *
  * @param number sequence number since the catcher started, from 1
  * @param to addresses without names
  * @param text the plain text; empty if there is none

@@ -19,7 +19,7 @@ public final class MailCatcherMain {
 
     /**
      * @param arguments the SMTP port, the web page's port, and optionally the IP address to bind
-     * SMTP to (default: loopback)
+     *     SMTP to (default: loopback)
      */
     public static void main(String... arguments) throws IOException {
         Mailbox mailbox = new Mailbox(KEPT_BYTES, Clock.systemUTC());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * The log of a child process, read from its end.
+ *
  * @param begin the offset at which this run's output starts; earlier bytes are skipped
  */
 public record LogFile(Path path, long begin) {

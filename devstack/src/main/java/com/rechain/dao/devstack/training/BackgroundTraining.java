@@ -43,7 +43,9 @@ public final class BackgroundTraining implements AutoCloseable {
                 Duration.ofMinutes(2));
     }
 
-    /** @param pause the delay before a retry, in which the machine may become idle */
+    /**
+     * @param pause the delay before a retry, in which the machine may become idle
+     */
     BackgroundTraining(ProcessSpec spec, BooleanSupplier isTrained, Duration pause) {
         this.isTrained = isTrained;
         this.pause = pause;

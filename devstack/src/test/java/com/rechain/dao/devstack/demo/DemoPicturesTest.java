@@ -58,7 +58,8 @@ class DemoPicturesTest {
         status = 404;
         DemoPictures pictures = new DemoPictures("7");
 
-        assertThat(pictures.uploadAndLink(BODY, client())).containsExactly("Four places.", "Rank them.");
+        assertThat(pictures.uploadAndLink(BODY, client()))
+                .containsExactly("Four places.", "Rank them.");
         assertThat(pictures.uploadDrawing("harbour-logo.png", client())).isEmpty();
         assertThat(requests).hasSize(1);
     }

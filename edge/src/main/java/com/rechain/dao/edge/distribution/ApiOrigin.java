@@ -18,6 +18,7 @@ import software.amazon.awscdk.services.cloudfront.origins.HttpOrigin;
 record ApiOrigin(String domain, String secret) {
     /**
      * Creates an origin that points at the load balancer.
+     *
      * @param id unique in the distribution
      */
     IOrigin origin(String id) {

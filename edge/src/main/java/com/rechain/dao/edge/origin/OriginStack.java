@@ -78,13 +78,18 @@ public final class OriginStack extends Stack {
                                 Fn.conditionNot(Fn.conditionEquals(other.getValueAsString(), "")))
                         .build();
         String second =
-                Fn.conditionIf(hasSecond.getLogicalId(), other.getValueAsString(), current.getValueAsString())
+                Fn.conditionIf(
+                                hasSecond.getLogicalId(),
+                                other.getValueAsString(),
+                                current.getValueAsString())
                         .toString();
         String secondOrNone =
                 Fn.conditionIf(hasSecond.getLogicalId(), other.getValueAsString(), Aws.NO_VALUE)
                         .toString();
         return new OriginSecrets(
-                current.getValueAsString(), second, List.of(current.getValueAsString(), secondOrNone));
+                current.getValueAsString(),
+                second,
+                List.of(current.getValueAsString(), secondOrNone));
     }
 
     private CfnParameter parameter(String name, String type, String description) {

@@ -60,7 +60,8 @@ final class FirewallRules {
     }
 
     /** Blocks an IP address that sends more than {@code limit} matching requests a minute. */
-    static RuleProperty perMinute(int priority, String name, int limit, StatementProperty requests) {
+    static RuleProperty perMinute(
+            int priority, String name, int limit, StatementProperty requests) {
         RateBasedStatementProperty rate =
                 RateBasedStatementProperty.builder()
                         .aggregateKeyType("IP")

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The secrets by which the load balancer recognises our distribution.
+ *
  * @param first the current secret
  * @param second a second valid secret during a rotation, otherwise the same as {@code first}
  * @param distinct the valid secrets without duplicates

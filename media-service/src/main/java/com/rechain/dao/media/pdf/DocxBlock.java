@@ -57,7 +57,8 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     /** Adds user-written text in its own direction, which may differ from the document's. */
     private void addUserText(String style, String text) {
         int rightward = Xhtml.rightwardLetters(text);
-        addParagraph(body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
+        addParagraph(
+                body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
     }
 
     private DocxElement addParagraph(
@@ -93,7 +94,9 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     private void addSignatures(List<List<String>> lines) {
         if (!lines.isEmpty()) {
             DocxElement row =
-                    addEmptyTable("Facts", Collections.nCopies(lines.size(), new TableColumn(1, false)))
+                    addEmptyTable(
+                                    "Facts",
+                                    Collections.nCopies(lines.size(), new TableColumn(1, false)))
                             .add("w:tr");
             row.add("w:trPr").add("w:cantSplit");
             for (List<String> line : lines) {

@@ -49,6 +49,7 @@ record DocxElement(Element element) {
 
     /**
      * Appends an element, and returns it.
+     *
      * @param attributes alternating names and values
      */
     DocxElement add(String name, Object... attributes) {

@@ -45,7 +45,9 @@ class Pdfs {
         this.pictures = pictures;
     }
 
-    /** @throws ProblemException if the document is too large, or the queue is full */
+    /**
+     * @throws ProblemException if the document is too large, or the queue is full
+     */
     byte[] typeset(PdfRequest request, UUID readerId) throws InterruptedException {
         requireWithinLimits(request);
         List<String> keys = request.pictures();

@@ -213,7 +213,8 @@ public class PartResource {
                 false);
     }
 
-    private static Response withOffset(Response.ResponseBuilder response, long offset, boolean complete) {
+    private static Response withOffset(
+            Response.ResponseBuilder response, long offset, boolean complete) {
         return response.header(UploadHeaders.OFFSET, offset)
                 .header(UploadHeaders.COMPLETE, complete ? UploadHeaders.YES : UploadHeaders.NO)
                 .build();

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An upload that arrives in parts.
+ *
  * @param spaceId null for a profile picture
  * @param length of the whole file
  * @param hash the hash of the resulting file; null until the upload is complete

@@ -47,11 +47,13 @@ final class PartialUploadRows {
     }
 
     /** The incomplete uploads of a person, without the newest {@code kept} ones. */
-    static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept) throws SQLException {
+    static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept)
+            throws SQLException {
         return Sql.of(OPEN).with(accountId, kept).list(connection, row -> Columns.id(row, 1));
     }
 
-    static List<UUID> findOlderThan(Connection connection, Instant before, int max) throws SQLException {
+    static List<UUID> findOlderThan(Connection connection, Instant before, int max)
+            throws SQLException {
         return Sql.of(OLD).with(before, max).list(connection, row -> Columns.id(row, 1));
     }
 

@@ -61,7 +61,8 @@ public class PartialUploads {
         PartialUpload upload =
                 new PartialUpload(Ids.next(), accountId, spaceId, name, length, null);
         primary.call(connection -> PartialUploadRows.add(connection, upload, clock.instant()));
-        primary.call(connection -> PartialUploadRows.findIncomplete(connection, accountId, MAX_OPEN))
+        primary.call(connection ->
+                        PartialUploadRows.findIncomplete(connection, accountId, MAX_OPEN))
                 .forEach(this::remove);
         return upload;
     }
@@ -103,7 +104,9 @@ public class PartialUploads {
      */
     private void deleteLateParts(PartialUpload upload) {
         boolean isOpen =
-                find(upload.id(), upload.accountId()).filter(current -> current.hash() == null).isPresent();
+                find(upload.id(), upload.accountId())
+                        .filter(current -> current.hash() == null)
+                        .isPresent();
         if (!isOpen) {
             discarded.add(upload.id());
         }

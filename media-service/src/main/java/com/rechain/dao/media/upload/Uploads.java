@@ -62,6 +62,7 @@ class Uploads {
 
     /**
      * A complete file on the local disk.
+     *
      * @param spaceId null for a profile picture
      * @param name the file name that the uploader sent
      */

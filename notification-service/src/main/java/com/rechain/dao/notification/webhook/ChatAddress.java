@@ -21,7 +21,8 @@ public final class ChatAddress {
         String end =
                 secret.length() < LONG_SECRET
                         ? ""
-                        : secret.substring(secret.length() - VISIBLE_CHARACTERS).replaceAll("[^\\w-]", "*");
+                        : secret.substring(secret.length() - VISIBLE_CHARACTERS)
+                                .replaceAll("[^\\w-]", "*");
         return url.substring(0, url.length() - secret.length()) + MASK + end;
     }
 

@@ -70,6 +70,7 @@ final class WebhookRows {
 
     /**
      * Stores the next version. Returns false if the webhook has changed meanwhile.
+     *
      * @param chatUrl the new secret URL; with null, a chat keeps its URL and any Retry-After pause
      */
     static boolean change(Connection connection, WebhookView webhook, @Nullable String chatUrl)

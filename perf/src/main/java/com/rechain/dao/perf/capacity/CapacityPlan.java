@@ -58,7 +58,8 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
 
     /** The plan for people with a browser. Its throughput is in pages per second. */
     static CapacityPlan of(VisitCost cost, long people, int databaseCores) {
-        int forStreams = (int) Math.ceil(people * WATCHING / (STREAMS_PER_POD * TARGET_UTILISATION));
+        int forStreams =
+                (int) Math.ceil(people * WATCHING / (STREAMS_PER_POD * TARGET_UTILISATION));
         return of(
                 people,
                 (double) people / VisitCost.PAUSE.toSeconds(),
@@ -72,7 +73,9 @@ record CapacityPlan(long users, double perSecond, List<Station> stations, double
                         forStreams));
     }
 
-    /** @param minInstances the minimum instances of each service, regardless of its CPU use */
+    /**
+     * @param minInstances the minimum instances of each service, regardless of its CPU use
+     */
     private static CapacityPlan of(
             long users,
             double perSecond,

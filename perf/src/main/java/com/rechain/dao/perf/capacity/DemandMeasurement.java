@@ -23,7 +23,8 @@ record DemandMeasurement(TemporaryPlatform platform, Workload workload) {
 
     static ServiceDemands measureOnNewPlatform(Path root) throws Exception {
         try (TemporaryPlatform platform = WorkloadSetup.platform(root)) {
-            return new DemandMeasurement(platform, WorkloadSetup.create(platform.gateway())).measure();
+            return new DemandMeasurement(platform, WorkloadSetup.create(platform.gateway()))
+                    .measure();
         }
     }
 

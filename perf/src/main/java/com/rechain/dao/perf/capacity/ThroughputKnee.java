@@ -21,6 +21,7 @@ import java.util.function.DoubleFunction;
 /**
  * The highest rate of uncached reads that voting-service can answer. Each instance gets a fixed CPU
  * quota: without it, a second instance on the same two cores would add nothing.
+ *
  * @param perSecond the highest rate that was answered in time
  * @param microsPerRequest the service's CPU time per request
  * @param points throughput at each rate, by the number of requests in the system
@@ -73,8 +74,8 @@ record ThroughputKnee(
     }
 
     /** CPU time for a request, measured before the quota applies. */
-    private static double measureDemand(TemporaryPlatform platform, Workload workload, int instances)
-            throws Exception {
+    private static double measureDemand(
+            TemporaryPlatform platform, Workload workload, int instances) throws Exception {
         Path folder = platform.folder("knee-%d-%d".formatted(instances, System.nanoTime()));
         ObservationWindow window =
                 Observer.during(platform, folder, () -> load(platform, workload, WARM_RATE, STEP));

@@ -9,6 +9,7 @@ import java.util.Map;
 /**
  * The cost of one page of a visit, including its share of votes, comments and streams. {@code ./dao
  * bench crowd} measures it.
+ *
  * @param measuredOn the machine and the number of people
  * @param cpuMicros CPU time by kind of process
  * @param requests requests by service, as its autoscaler counts them

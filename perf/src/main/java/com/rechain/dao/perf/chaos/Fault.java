@@ -74,13 +74,15 @@ enum Fault {
         BackingServer primary = testbed.primary().server();
         switch (this) {
             case PRIMARY_KILLED -> undoAfter(length, ServerFaults.kill(primary));
-            case REPLICA_LAGGING -> undoAfter(length, DatabaseFaults.stopReplication(backing.replica()));
+            case REPLICA_LAGGING ->
+                    undoAfter(length, DatabaseFaults.stopReplication(backing.replica()));
             case REPLICA_KILLED -> undoAfter(length, ServerFaults.kill(backing.replica().server()));
             case REDIS_KILLED -> hangAndKill(backing.redis(), length);
             case KAFKA_KILLED -> undoAfter(length, ServerFaults.kill(backing.kafka()));
             case VOTING_KILLED ->
                     undoAfter(length, ServerFaults.kill(testbed.votingService(random.nextInt(2))));
-            case PRIMARY_UNREACHABLE -> undoAfter(length, ServerFaults.partition(testbed.toPrimary()));
+            case PRIMARY_UNREACHABLE ->
+                    undoAfter(length, ServerFaults.partition(testbed.toPrimary()));
             case TWO_SEQUENCERS -> confuseSequencers(testbed, length, random);
             case DISK_FULL -> undoAfter(length, SmallDisk.fill(primary, testbed.primaryData()));
             case EVENTS_REPEATED -> redeliver(testbed, length, random);

@@ -14,9 +14,10 @@ import java.util.UUID;
 
 /**
  * One vote under one fault.
+ *
  * @param checkpoint the log's checkpoint from before the fault
  * @param recovery time from the end of the fault to the last failed request; empty if requests
- * never stopped failing
+ *     never stopped failing
  */
 record Round(
         Fault fault,

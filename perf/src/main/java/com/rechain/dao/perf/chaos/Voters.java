@@ -100,7 +100,8 @@ final class Voters implements AutoCloseable {
                     "ballot %s got another receipt when it was sent again".formatted(after.key()));
         }
         ballotsSinceError.addAndGet(after.acknowledged() ? 1 : 0);
-        return intents.merge(after.key(), after, (first, second) -> first.unknown() ? second : first);
+        return intents.merge(
+                after.key(), after, (first, second) -> first.unknown() ? second : first);
     }
 
     /**

@@ -34,7 +34,8 @@ final class BallotChecks {
 
     CheckResult run() {
         new BoxPages(voting)
-                .forEachPage(boxes -> voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
+                .forEachPage(boxes ->
+                        voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
         return receipts;
     }
 

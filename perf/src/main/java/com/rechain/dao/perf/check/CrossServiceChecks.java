@@ -62,7 +62,8 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
             Map<UUID, String> boxes = new HashMap<>();
             voting.eachIn(
                     BOXES, page.keySet(), row -> boxes.put(Columns.id(row, 1), row.getString(2)));
-            page.forEach((id, text) -> result.checkEqual(id, text, boxes.getOrDefault(id, "no box")));
+            page.forEach(
+                    (id, text) -> result.checkEqual(id, text, boxes.getOrDefault(id, "no box")));
             after = Collections.max(page.keySet(), Comparator.comparing(UUID::toString));
         }
     }

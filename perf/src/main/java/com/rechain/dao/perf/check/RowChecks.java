@@ -101,7 +101,8 @@ final class RowChecks {
                         """));
     }
 
-    private static CheckResult check(Sql schema, String claim, String table, String violationsQuery) {
+    private static CheckResult check(
+            Sql schema, String claim, String table, String violationsQuery) {
         CheckResult result = new CheckResult(claim);
         result.countChecked(schema.number("SELECT COUNT(*) FROM " + table));
         schema.each(violationsQuery, row -> result.addFailure(row.getString(1)));

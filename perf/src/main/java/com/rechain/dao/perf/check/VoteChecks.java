@@ -171,7 +171,8 @@ final class VoteChecks {
                     Decision decision =
                             box.system().decide(tally, box.choices().size(), box.rules(), eligible);
                     String root = HexFormat.of().formatHex(row.getBytes(7));
-                    results.checkEqual(id, document(box, eligible, root, decision), row.getString(3));
+                    results.checkEqual(
+                            id, document(box, eligible, root, decision), row.getString(3));
                 });
         boxes.values().stream()
                 .filter(box -> box.state().equals("CLOSED"))

@@ -32,6 +32,7 @@ public final class CommandLines {
 
     /**
      * Parses the arguments into the command, or into the subcommand they name, and returns it.
+     *
      * @throws UsageException when an argument is wrong
      */
     public static PerfCommand parse(PerfCommand command, List<String> arguments) {

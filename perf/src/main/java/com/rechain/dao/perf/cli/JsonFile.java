@@ -22,8 +22,9 @@ public final class JsonFile {
 
     /**
      * Reads a file in which fields may be missing.
+     *
      * @param problem the text after the file name in the {@link UsageException} for a missing or
-     * damaged file
+     *     damaged file
      */
     public static <T> T read(Path file, Class<T> type, String problem) {
         return read(file, JSON.readerFor(type), problem);

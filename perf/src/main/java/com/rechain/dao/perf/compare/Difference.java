@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One figure of base and candidate. Each factory method applies its own test of whether the
  * difference is significant.
+ *
  * @param shown the 95 % confidence interval of the ratio; null if the test has none
  */
 public record Difference(

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 
 /**
  * The findings in a run.
+ *
  * @param findings the root causes, strongest first; empty for a healthy run
  * @param explained findings that are consequences of another finding
  */

@@ -22,6 +22,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Faults that need a restart of the services. They last until the next restart.
+ *
  * @param restart restarts the services with changed settings, and warms them up
  */
 public record StartFaults(

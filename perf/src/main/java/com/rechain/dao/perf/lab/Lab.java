@@ -179,6 +179,9 @@ final class Lab {
     }
 
     private int maxOf(java.util.function.ToIntFunction<RequiredData> size) {
-        return loadCases.stream().mapToInt(loadCase -> size.applyAsInt(loadCase.data())).max().orElse(0);
+        return loadCases.stream()
+                .mapToInt(loadCase -> size.applyAsInt(loadCase.data()))
+                .max()
+                .orElse(0);
     }
 }

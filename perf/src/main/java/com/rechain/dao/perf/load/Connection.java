@@ -83,8 +83,9 @@ final class Connection {
 
     /**
      * Reads the bytes that have arrived.
+     *
      * @return the response once it is complete, or once a stream has its first event; otherwise
-     * null
+     *     null
      * @throws IOException when the connection was closed
      */
     @Nullable Response read(ByteBuffer buffer) throws IOException {
@@ -125,7 +126,8 @@ final class Connection {
             return;
         }
         int next = bytes.position();
-        int written = channel.write(bytes.slice(next, Math.min(MAX_WRITE_BYTES, bytes.remaining())));
+        int written =
+                channel.write(bytes.slice(next, Math.min(MAX_WRITE_BYTES, bytes.remaining())));
         bytes.position(next + written);
         boolean done = !bytes.hasRemaining();
         key.interestOps(done ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);

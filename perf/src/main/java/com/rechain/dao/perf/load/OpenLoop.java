@@ -194,7 +194,8 @@ public final class OpenLoop implements AutoCloseable {
             } else if (selector.selectNow(key -> onReady(key, run)) == 0 && nanos > 0) {
                 // Park instead of selecting: the selector waits at least 1 ms, longer than many
                 // responses take. With no request in flight, park until the next is due.
-                LockSupport.parkNanos(run.hasRequestsInFlight() ? Math.min(nanos, FINE_NANOS) : nanos);
+                LockSupport.parkNanos(
+                        run.hasRequestsInFlight() ? Math.min(nanos, FINE_NANOS) : nanos);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

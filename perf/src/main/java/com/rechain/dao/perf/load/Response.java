@@ -2,6 +2,7 @@ package com.rechain.dao.perf.load;
 
 /**
  * The parts of an HTTP response that a load uses.
+ *
  * @param status 0 if there was no response
  * @param head status line and header fields
  * @param body the body decoded as UTF-8; empty unless the request has a listener

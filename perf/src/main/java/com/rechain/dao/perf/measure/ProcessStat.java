@@ -6,6 +6,7 @@ import java.nio.file.Path;
 
 /**
  * The kernel's counters of a process, including all its threads.
+ *
  * @param ticks CPU time, in hundredths of a second
  * @param endedChildrenTicks CPU time of its terminated child processes, in the same unit
  */

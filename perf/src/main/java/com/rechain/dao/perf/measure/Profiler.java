@@ -24,6 +24,7 @@ public final class Profiler implements AutoCloseable {
 
     /**
      * Starts profiling; closing the result stops it and writes the files.
+     *
      * @param pids process ids by name; processes that are not JVMs are skipped
      * @param folder where {@code <row>-<name>.html} and {@code .collapsed} are written
      */

@@ -6,6 +6,7 @@ import java.util.List;
  * The universal scalability law: the throughput of {@code n} parallel requests (or instances) that
  * queue for a shared resource and exchange data with each other. N. J. Gunther, Guerrilla Capacity
  * Planning (2007), ch. 4-6.
+ *
  * @param alone throughput per second for {@code n = 1}
  * @param contention share of the work that cannot run in parallel
  * @param coherence cost of the data exchange between each pair

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * A built checkout of the last release, as the baseline for the current build.
+ *
  * @param caches its AOT cache files, which the current devstack would look for under other names
  */
 public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
@@ -22,6 +23,7 @@ public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
 
     /**
      * The checkout that {@code DAO_PERF_RELEASED} names.
+     *
      * @throws MissingToolException when there is none, or it has no AOT caches
      */
     public static ReleasedBuild require() throws MissingToolException, IOException {

@@ -57,15 +57,18 @@ enum InjectedFault {
                     DatabaseFaults.lockCounters(
                             run.ensureHealthy().backing().primary(),
                             run.proposals().subList(0, MOST_VOTED));
-            case SLOW_REPLICA -> DatabaseFaults.delayReplication(run.ensureHealthy().backing().replica());
+            case SLOW_REPLICA ->
+                    DatabaseFaults.delayReplication(run.ensureHealthy().backing().replica());
             case CACHE_COLD -> ServerFaults.emptyCaches(run.ensureHealthy());
             case REDIS_SLOW ->
                     ServerFaults.stutter((ProcessServer) run.ensureHealthy().backing().redis());
             case CPU_QUOTA ->
-                    CpuQuota.create(QUOTA_CORES).addProcess(run.ensureHealthy().pids(VOTING_SERVICE).getFirst());
+                    CpuQuota.create(QUOTA_CORES)
+                            .addProcess(run.ensureHealthy().pids(VOTING_SERVICE).getFirst());
             case N_PLUS_ONE -> start.injectIntoCode(CodeFault.N_PLUS_ONE, VOTING_SERVICE, 1);
             case CPU_BURN -> start.injectIntoCode(CodeFault.CPU_BURN, PROPOSAL_SERVICE, 1);
-            case ALLOCATION_STORM -> start.injectIntoCode(CodeFault.ALLOCATION_STORM, PROPOSAL_SERVICE, 1);
+            case ALLOCATION_STORM ->
+                    start.injectIntoCode(CodeFault.ALLOCATION_STORM, PROPOSAL_SERVICE, 1);
             case LEAK -> start.injectIntoCode(CodeFault.LEAK, PROPOSAL_SERVICE, 1);
             case ONE_INSTANCE_SLOW -> start.injectIntoCode(CodeFault.DELAY, PROPOSAL_SERVICE, 2);
             case POOL_OF_ONE ->

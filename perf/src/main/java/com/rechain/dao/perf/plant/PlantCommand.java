@@ -39,7 +39,8 @@ public final class PlantCommand implements PerfCommand {
         Path results = root.resolve(".dao/perf/planted");
         System.out.println("Starting a temporary platform");
         try (TemporaryPlatform platform = WorkloadSetup.platform(root)) {
-            FaultRun run = new FaultRun(platform, WorkloadSetup.create(platform.gateway()), results);
+            FaultRun run =
+                    new FaultRun(platform, WorkloadSetup.create(platform.gateway()), results);
             run.ensureHealthy();
             Figures healthy = run.measure("healthy-1");
             healthy.write(results.resolve("healthy.json"));

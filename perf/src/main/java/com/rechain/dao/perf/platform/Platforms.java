@@ -15,6 +15,7 @@ public final class Platforms {
 
     /**
      * Starts a temporary platform if {@code url} is empty, otherwise uses the one at that URL.
+     *
      * @param change adapts the settings of a temporary platform
      */
     public static Platform open(Path root, String url, UnaryOperator<FleetSettings> change) {

@@ -71,6 +71,7 @@ public final class TemporaryPlatform implements LocalPlatform {
 
     /**
      * Starts a platform with the services that are built in the repository at {@code root}.
+     *
      * @param name prefix of the folder that holds its data
      * @param settings changes to the default settings
      */
@@ -143,6 +144,7 @@ public final class TemporaryPlatform implements LocalPlatform {
     /**
      * Starts one more instance of a service, like an autoscaler; the gateway does not use it.
      * Returns when it is ready. The caller stops it.
+     *
      * @param change applied to the platform's settings for this instance only
      */
     public ServiceInstance startAnother(ServiceName service, UnaryOperator<FleetSettings> change) {

@@ -2,6 +2,7 @@
  * The platforms that commands work on. {@link TemporaryPlatform} is started for one command and
  * deleted afterwards, {@code RunningPlatform} is the one that {@code ./dao up} has started, and
  * {@code RemotePlatform} runs elsewhere.
+ *
  * <p>{@link PlatformDatabases} connects to the databases with the services' accounts. {@link Space}
  * creates members and proposals through the public API.
  */

@@ -23,6 +23,7 @@ final class AllowedPlans {
 
     /**
      * An exemption.
+     *
      * @param statement a substring of the shape of the exempt statements
      * @param finding a prefix of the accepted finding
      */

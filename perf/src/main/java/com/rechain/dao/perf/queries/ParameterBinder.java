@@ -36,7 +36,8 @@ final class ParameterBinder {
         return values;
     }
 
-    private @Nullable Object value(Compared comparison, String recorded, Map<String, String> tables) {
+    private @Nullable Object value(
+            Compared comparison, String recorded, Map<String, String> tables) {
         if (comparison.operator().equals("AGAINST")) {
             return SEARCHED;
         }
@@ -44,7 +45,8 @@ final class ParameterBinder {
         boolean looksUp =
                 recorded.startsWith("bytes:")
                         || (recorded.startsWith("text:")
-                                && table.filter(name -> samples.isSelective(name, comparison.name()))
+                                && table.filter(name ->
+                                                samples.isSelective(name, comparison.name()))
                                         .isPresent());
         if (looksUp && table.isPresent()) {
             Object stored = samples.value(table.get(), comparison.name());

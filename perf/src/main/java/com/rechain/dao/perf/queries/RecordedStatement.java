@@ -5,6 +5,7 @@ import java.util.Locale;
 
 /**
  * An SQL statement that an integration test recorded.
+ *
  * @param shape the normalised SQL that identifies it, with lists shortened to one element
  * @param site the class that sends it
  * @param parameters values from the test, as {@code kind:value}

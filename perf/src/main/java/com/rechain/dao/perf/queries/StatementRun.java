@@ -85,7 +85,8 @@ final class StatementRun {
         return new QueryPlan(steps, Placeholders.tables(statement.sql()));
     }
 
-    private long executeAndCountRows(String sql, List<@Nullable Object> values) throws SQLException {
+    private long executeAndCountRows(String sql, List<@Nullable Object> values)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             statement.setQueryTimeout(MAX_SECONDS);
             bind(statement, values);

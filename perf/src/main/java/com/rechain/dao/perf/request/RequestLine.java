@@ -2,6 +2,7 @@ package com.rechain.dao.perf.request;
 
 /**
  * A request as a load tool recorded it: one line with fields separated by tabs.
+ *
  * @param sentAt epoch milliseconds
  * @param micros time until the end of the response
  * @param status the HTTP status; 0 if there was no response

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data that a test needs before it starts.
+ *
  * @param voters number of members with an access token
  * @param proposals number of open proposals
  * @param priorVotes votes cast before, on other proposals

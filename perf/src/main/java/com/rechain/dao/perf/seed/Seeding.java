@@ -62,7 +62,8 @@ public final class Seeding {
         long checksum;
         try (ExecutorService executor = Executors.newFixedThreadPool(2)) {
             Future<Long> voting = executor.submit(() -> writeVoting(layout));
-            Future<Long> others = executor.submit(() -> writeUsers(layout, secret) * 31 + writeProposals(layout));
+            Future<Long> others =
+                    executor.submit(() -> writeUsers(layout, secret) * 31 + writeProposals(layout));
             printProgressUntilDone(voting, others, started);
             checksum = voting.get() * 961 + others.get();
         } catch (ExecutionException e) {

@@ -1,5 +1,6 @@
 /**
  * {@code ./dao perf seed}: fills a platform with millions of rows in minutes.
+ *
  * <p>{@code layout} computes the data from the sizes and a seed. {@code rows} writes it straight
  * into the schemas, with each service's own account and in large inserts. It also writes the rows
  * that event consumers would create, so no events are sent. Hashes and tallies come from the module

@@ -47,7 +47,8 @@ public final class Photographs {
 
     /** A JPEG as a phone stores it: 12 megapixels, about 5 MB, with an EXIF rotation. */
     public static byte[] original(long seed) {
-        return withSegment(EXIF_ROTATION, jpeg(LandscapePainter.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
+        return withSegment(
+                EXIF_ROTATION, jpeg(LandscapePainter.draw(WIDTH, HEIGHT, seed), CAMERA_QUALITY));
     }
 
     /**

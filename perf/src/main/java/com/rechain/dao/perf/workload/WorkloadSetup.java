@@ -37,7 +37,8 @@ public final class WorkloadSetup {
     /** Creates the space, its members, their proposals, and a ballot of each member on each. */
     public static Workload create(URI gateway) {
         Space space = Space.create(ApiClient.of(gateway), SLUG, "Plants");
-        List<String> tokens = space.registerMembers(MEMBERS).stream().map(SignedIn::accessToken).toList();
+        List<String> tokens =
+                space.registerMembers(MEMBERS).stream().map(SignedIn::accessToken).toList();
         Workload workload = new Workload(tokens, space.id(), space.openProposals(PROPOSALS));
         castAll(gateway, workload);
         return workload;

@@ -36,7 +36,8 @@ class CapacityTest {
 
         assertThat(station(plan, "gateway").cores()).isCloseTo(1.16, within(1e-9));
         assertThat(station(plan, "gateway").instances()).isEqualTo(2);
-        assertThat(station(plan, "gateway").utilisation()).isLessThanOrEqualTo(CapacityPlan.TARGET_UTILISATION);
+        assertThat(station(plan, "gateway").utilisation())
+                .isLessThanOrEqualTo(CapacityPlan.TARGET_UTILISATION);
     }
 
     @Test

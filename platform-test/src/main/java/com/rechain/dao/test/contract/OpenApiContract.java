@@ -26,6 +26,7 @@ public final class OpenApiContract {
 
     /**
      * Compares the document that the service generates with the file.
+     *
      * @param openApi the URL of its OpenAPI document in YAML, on the management port
      */
     public static void assertKept(String service, URI openApi) {

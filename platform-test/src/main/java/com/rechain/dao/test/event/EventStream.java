@@ -49,6 +49,7 @@ public final class EventStream implements AutoCloseable {
 
     /**
      * Opens a stream. Returns as soon as the response headers arrive.
+     *
      * @param headers alternating names and values
      */
     public static EventStream open(URI address, String... headers) {

@@ -34,6 +34,7 @@ public final class CalendarText {
 
     /**
      * The calendar of a space.
+     *
      * @param publicUrl the base URL of the web app, without a trailing slash
      */
     static String of(

@@ -5,6 +5,7 @@ import java.util.UUID;
 
 /**
  * A calendar entry for a vote. Meetings use it for their common fields too.
+ *
  * @param version increases with each change, so that calendar apps replace their copy
  */
 record CalendarVote(

@@ -107,7 +107,8 @@ public final class CommentRows {
                 row.getString("hide_reason"));
     }
 
-    private static void saveRevision(Connection connection, StoredComment comment) throws SQLException {
+    private static void saveRevision(Connection connection, StoredComment comment)
+            throws SQLException {
         Sql.of(KEEP)
                 .with(comment.id(), comment.revision(), comment.body(), comment.writtenAt())
                 .update(connection);

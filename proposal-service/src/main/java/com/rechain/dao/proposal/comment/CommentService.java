@@ -59,6 +59,7 @@ public class CommentService {
     /**
      * {@code comment.added.v1}. It does not contain the text, so that other services have no copy
      * after the comment is taken down.
+     *
      * @param parentAuthorId the author of the comment that this one replies to
      * @param mentions the handles of people whom it mentions
      */

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A comment as it is stored.
+ *
  * @param body its text, even if it is hidden; null if it was taken down
  * @param revision the version of the text, from 1
  */

@@ -8,8 +8,9 @@ import java.util.UUID;
 /**
  * A member who acts in a meeting. Officers can change, so roles are checked under the meeting's
  * lock. A "leader" is the chair or the secretary.
+ *
  * @param signedIn false if the member uses a personal link or a letter's code, and so cannot act as
- * officer or admin
+ *     officer or admin
  */
 public record Participant(UUID id, SpaceRole role, boolean signedIn) {
 

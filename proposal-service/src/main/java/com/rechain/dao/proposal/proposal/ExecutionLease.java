@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A lease on a proposal's execution, so that only one instance runs its actions.
+ *
  * @param dueAt when the scheduler checks the proposal next; null for never
  * @param leasedUntil when the lease ends; null if there is none
  */

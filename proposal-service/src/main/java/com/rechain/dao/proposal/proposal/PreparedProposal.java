@@ -124,6 +124,7 @@ public abstract class PreparedProposal {
     /**
      * Converts a draft's amounts to another scale. The meaning is the same, so no revision is
      * added.
+     *
      * @return the field that does not fit the scale, in which case nothing has changed
      */
     public Optional<String> convertTo(WeightScale scale) {
@@ -143,7 +144,8 @@ public abstract class PreparedProposal {
     }
 
     /** Freezes the rules, actions and space settings. The vote begins at {@code start}. */
-    public void publish(Rules frozen, @Nullable FrozenSettings settings, Instant start, Instant now) {
+    public void publish(
+            Rules frozen, @Nullable FrozenSettings settings, Instant start, Instant now) {
         freeze(frozen, settings, now);
         open(start, now);
     }

@@ -129,8 +129,11 @@ public final class ProposalRows {
     }
 
     private static @Nullable Cancellation cancellation(
-            ResultSet row, String atColumn, String byColumn, String reasonColumn) throws SQLException {
+            ResultSet row, String atColumn, String byColumn, String reasonColumn)
+            throws SQLException {
         Instant at = Columns.instantOrNull(row, atColumn);
-        return at == null ? null : new Cancellation(at, Columns.id(row, byColumn), row.getString(reasonColumn));
+        return at == null
+                ? null
+                : new Cancellation(at, Columns.id(row, byColumn), row.getString(reasonColumn));
     }
 }

@@ -123,6 +123,7 @@ public class ProposalSearch {
 
     /**
      * One page as it was read.
+     *
      * @param validUntil when the state of a proposal may change without an event
      * @param outdated whether this database lags behind the one that served the first page
      */

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * This service's copy of a space from user-service.
+ *
  * @param version the version of its settings; 0 until the first event about a change has arrived
  * @param closedReason why operators of the platform have closed it; null if it is open
  */

@@ -6,9 +6,9 @@ import japicmp.cmp.JarArchiveComparatorOptions;
 import japicmp.filter.JavadocLikePackageFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
-import japicmp.model.JApiMethod;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiMethod;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -70,7 +70,8 @@ final class Breaks {
             type.getMethods().forEach(one -> add(breaks, name + "#" + one.getName(), one));
             type.getFields().forEach(one -> add(breaks, name + "#" + one.getName(), one));
             for (JApiMethod method : type.getMethods()) {
-                String was = method.getOldMethod().map(one -> one.getGenericSignature()).orElse(null);
+                String was =
+                        method.getOldMethod().map(one -> one.getGenericSignature()).orElse(null);
                 String is = method.getNewMethod().map(one -> one.getGenericSignature()).orElse(was);
                 if (was != null && !was.equals(is)) {
                     breaks.add(name + "#" + method.getName() + " changes its type arguments");

@@ -47,7 +47,10 @@ public final class Addresses {
             return Address.parse(text);
         }
         Long prefixChainId = CHAIN_IDS.get(prefixed.group(1).toLowerCase(Locale.ROOT));
-        boolean fits = prefixChainId == null ? !CHAIN_IDS.containsValue(chainId) : prefixChainId == chainId;
+        boolean fits =
+                prefixChainId == null
+                        ? !CHAIN_IDS.containsValue(chainId)
+                        : prefixChainId == chainId;
         return fits
                 ? Address.parse(prefixed.group(2))
                 : Parsed.refused(
@@ -59,6 +62,7 @@ public final class Addresses {
 
     /**
      * Parses the address in a request field.
+     *
      * @throws ProblemException {@code malformed-request}
      */
     public static Address require(String field, String text) {

@@ -40,12 +40,14 @@ public class Chains {
 
     /**
      * Looks up the chain id in a request field.
+     *
      * @throws ProblemException {@code malformed-request}, which lists the available chains
      */
     public Chain require(long id, String field) {
         return find(id).orElseThrow(() ->
                 new ProblemException(
-                        PlatformProblem.malformed(new FieldError(field, "chain", unknownChainMessage(id)))));
+                        PlatformProblem.malformed(
+                                new FieldError(field, "chain", unknownChainMessage(id)))));
     }
 
     private String unknownChainMessage(long id) {

@@ -23,6 +23,7 @@ public class OperatorAccess {
 
     /**
      * Requires the caller to be an operator, and returns their id.
+     *
      * @throws ProblemException {@code forbidden} if they are not
      */
     public UUID require() {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An active account with the fields that decide whether it is an operator.
+ *
  * @param hasFormerHandle whether this handle belonged to an operator who closed their account
  * @param appointedBy null if no operator has appointed this user
  */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ballot box of a vote: its choices, rules and times as they were published. They never change.
+ *
  * @param scheduledEnd the end as it was published; {@link BoxStatus#endsAt} has the current one
  * @param meeting the vote's meeting details; null outside meetings. Prefer {@link #kind}
  */

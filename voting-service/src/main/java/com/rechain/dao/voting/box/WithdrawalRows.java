@@ -20,6 +20,7 @@ public final class WithdrawalRows {
 
     /**
      * Logs a withdrawal. The transaction must hold the lock of the box.
+     *
      * @param by null if the candidate withdrew in an earlier vote
      */
     public static void add(

@@ -70,7 +70,8 @@ public class LogReads {
     Optional<InclusionProof> proof(LogEntry entry) {
         return head().newest()
                 .flatMap(signed ->
-                        primaryFirst.read(connection -> LogEntryRows.position(connection, entry))
+                        primaryFirst
+                                .read(connection -> LogEntryRows.position(connection, entry))
                                 .filter(position -> position < signed.size())
                                 .map(position -> proof(position, signed)));
     }

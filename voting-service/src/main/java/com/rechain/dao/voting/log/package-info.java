@@ -21,8 +21,7 @@
  *       counting.archive.VoteArchives}.
  * </ol>
  *
- * <p>docs/formats/log.md has the formats, and docs/adr/0078-public-log.md the
- * reasons.
+ * <p>docs/formats/log.md has the formats, and docs/adr/0078-public-log.md the reasons.
  */
 @NullMarked
 package com.rechain.dao.voting.log;

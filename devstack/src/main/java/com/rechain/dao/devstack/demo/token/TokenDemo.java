@@ -46,6 +46,7 @@ public final class TokenDemo {
 
     /**
      * Founds the community.
+     *
      * @return a task that adds its delegates, votes and signed ballots
      */
     public Runnable begin() {
@@ -78,7 +79,8 @@ public final class TokenDemo {
         }
         awaitState(founder, tokenPath, "READY");
         List<String> existingTitles =
-                anonymous.get(PROPOSALS + "?limit=100&spaceId=" + space)
+                anonymous
+                        .get(PROPOSALS + "?limit=100&spaceId=" + space)
                         .orFail()
                         .json()
                         .findValuesAsText("title");

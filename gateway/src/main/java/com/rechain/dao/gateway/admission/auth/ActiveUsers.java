@@ -13,7 +13,9 @@ final class ActiveUsers {
     private final Cache<UUID, Instant> signedIn;
     private final Clock clock;
 
-    /** @param max the maximum number of users to count */
+    /**
+     * @param max the maximum number of users to count
+     */
     ActiveUsers(int max, Clock clock) {
         this.clock = clock;
         this.signedIn =

@@ -51,7 +51,8 @@ public final class KeyRefresh {
                         new HttpClientOptions()
                                 .setConnectTimeout(TIMEOUT_MILLIS)
                                 .setDecoderInitialBufferSize(1024));
-        this.lastUnknownKeyRefresh = new AtomicLong(System.nanoTime() - config.unknownKeyPause().toNanos());
+        this.lastUnknownKeyRefresh =
+                new AtomicLong(System.nanoTime() - config.unknownKeyPause().toNanos());
     }
 
     /** Fetches the keys now and then periodically. */
@@ -88,7 +89,8 @@ public final class KeyRefresh {
     }
 
     private Future<Void> refresh() {
-        Instance instance = upstreams.of(Service.USER).roundRobin(turn.getAndIncrement()).orElse(null);
+        Instance instance =
+                upstreams.of(Service.USER).roundRobin(turn.getAndIncrement()).orElse(null);
         if (instance == null) {
             return Future.succeededFuture();
         }

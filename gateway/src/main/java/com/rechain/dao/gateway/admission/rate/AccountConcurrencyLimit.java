@@ -35,7 +35,9 @@ final class AccountConcurrencyLimit {
         private volatile int length;
     }
 
-    /** @param factor multiplies all limits */
+    /**
+     * @param factor multiplies all limits
+     */
     AccountConcurrencyLimit(int factor) {
         this.factor = factor;
     }
@@ -51,8 +53,8 @@ final class AccountConcurrencyLimit {
     }
 
     /**
-     * Returns true if the request may run now. Otherwise queues it and runs {@code onAdmitted} once it
-     * is admitted. In both cases {@link #leave} must follow, unless {@link #withdraw} succeeds.
+     * Returns true if the request may run now. Otherwise queues it and runs {@code onAdmitted} once
+     * it is admitted. In both cases {@link #leave} must follow, unless {@link #withdraw} succeeds.
      */
     boolean enter(UUID account, Runnable onAdmitted) {
         boolean[] admitted = {false};

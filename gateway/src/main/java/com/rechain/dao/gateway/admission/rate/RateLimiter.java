@@ -34,7 +34,9 @@ public final class RateLimiter {
     private final StoredBallots ballots = new StoredBallots();
     private final RefusedSignatures signatures;
 
-    /** @param headers determines the caller's IP address */
+    /**
+     * @param headers determines the caller's IP address
+     */
     public RateLimiter(
             Buckets buckets,
             RateLimitsConfig config,
@@ -62,6 +64,7 @@ public final class RateLimiter {
 
     /**
      * Runs {@code forward} once {@code call} is admitted, or responds with 429.
+     *
      * @param token the access token; null if the caller is not signed in
      */
     public void admit(Call call, Route route, @Nullable VerifiedToken token, Runnable forward) {
@@ -160,7 +163,9 @@ public final class RateLimiter {
         call.end()
                 .always(() -> {
                     long millis =
-                            concurrencyLimit.pauseNanos(account, System.nanoTime() - call.startedAt()) / 1_000_000;
+                            concurrencyLimit.pauseNanos(
+                                            account, System.nanoTime() - call.startedAt())
+                                    / 1_000_000;
                     if (millis == 0) {
                         concurrencyLimit.leave(account);
                     } else {

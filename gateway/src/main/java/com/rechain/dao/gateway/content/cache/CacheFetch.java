@@ -42,7 +42,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
     /**
      * @param first the request that caused the fetch; null if it only refreshes a stale response
      * @param previous the old response, which the service may revalidate or which is sent on an
-     * error
+     *     error
      */
     CacheFetch(
             MicroCache cache,

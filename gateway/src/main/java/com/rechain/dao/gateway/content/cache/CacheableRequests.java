@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which requests use the cache: only requests that are the same for every anonymous caller.
  * A request with an access token, a cookie, a range or an origin, for example, may get an
  * individual response.
+ *
  * <p>For a cacheable request the service receives only the parts that are in the {@link CacheKey},
  * so no caller can change the response that others get.
  */

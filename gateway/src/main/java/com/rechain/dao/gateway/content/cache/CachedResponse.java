@@ -23,6 +23,7 @@ final class CachedResponse implements CacheEntry {
 
     /**
      * The status, headers and body that are sent to callers.
+     *
      * @param headers the headers of a response with the body
      * @param notModifiedHeaders the headers of a 304, for callers whose copy is current
      */

@@ -24,7 +24,8 @@ record Freshness(long age, long fresh, long stale, long onError) {
     private static final Set<String> ALLOWED_VARY_HEADERS =
             Set.of("accept-encoding", "authorization", "freshness-token", "cookie", "origin");
 
-    private static final Set<String> UNCACHEABLE_DIRECTIVES = Set.of("private", "no-store", "no-cache");
+    private static final Set<String> UNCACHEABLE_DIRECTIVES =
+            Set.of("private", "no-store", "no-cache");
 
     /** The lifetime of a response; null if it must not be stored. */
     static @Nullable Freshness of(int status, MultiMap headers, CacheConfig config) {

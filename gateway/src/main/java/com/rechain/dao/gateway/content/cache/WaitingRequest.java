@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 
 /**
  * A request that waits for a {@link CacheFetch}, with the event loop on which it must continue.
+ *
  * @param purgesBefore the purge count when the request arrived; its response must reflect all those
- * purges
+ *     purges
  * @param retries how often the response it waited for was outdated
  */
 record WaitingRequest(

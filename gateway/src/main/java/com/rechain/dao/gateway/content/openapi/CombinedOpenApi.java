@@ -53,7 +53,8 @@ public final class CombinedOpenApi {
         Map<String, String> renamings;
         do {
             renamings = conflicts(service, renamed);
-            renamings.forEach((oldReference, newReference) -> rename(renamed, oldReference, newReference));
+            renamings.forEach(
+                    (oldReference, newReference) -> rename(renamed, oldReference, newReference));
         } while (!renamings.isEmpty());
         addPaths(renamed.path("paths"));
         addComponents(renamed.path("components"));
@@ -136,13 +137,15 @@ public final class CombinedOpenApi {
         ObjectNode ofKind = (ObjectNode) description.path("components").path(from[2]);
         JsonNode component = ofKind.remove(from[3]);
         if (ofKind.putIfAbsent(newReference.split("/")[3], component) != null) {
-            throw new IllegalStateException("Cannot rename %s: %s exists".formatted(oldReference, newReference));
+            throw new IllegalStateException(
+                    "Cannot rename %s: %s exists".formatted(oldReference, newReference));
         }
         updateReferences(description, oldReference, newReference);
     }
 
     private void updateReferences(JsonNode node, String oldReference, String newReference) {
-        if (node instanceof ObjectNode object && oldReference.equals(object.path(REFERENCE).asText())) {
+        if (node instanceof ObjectNode object
+                && oldReference.equals(object.path(REFERENCE).asText())) {
             object.set(REFERENCE, TextNode.valueOf(newReference));
         }
         node.forEach(child -> updateReferences(child, oldReference, newReference));

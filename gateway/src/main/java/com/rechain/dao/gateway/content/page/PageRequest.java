@@ -79,14 +79,18 @@ final class PageRequest {
 
     /** Fetches a part from its service, and calls {@code keep} if the part is cacheable. */
     Future<Optional<Part>> fetch(
-            PartKind kind, String key, boolean isRequired, BiConsumer<Part, PartMemory.Source> keep) {
+            PartKind kind,
+            String key,
+            boolean isRequired,
+            BiConsumer<Part, PartMemory.Source> keep) {
         if (call.end().isReached()) {
             return Future.succeededFuture(Optional.empty());
         }
         String address = kind.uri(key);
         // Cached pages need these two parts, so they get top priority: if they were shed, every
         // later page would fetch them again.
-        boolean neededForCaching = kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isRequired);
+        boolean neededForCaching =
+                kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isRequired);
         Route usual = pages.routeOf(address);
         Route route = neededForCaching ? usual.with(Priority.VOTE) : usual;
         long askedAt = pages.memory().now();
@@ -113,7 +117,11 @@ final class PageRequest {
         Part known = findCached(address, pages.routeOf(address).service());
         Future<Optional<Part>> found =
                 known == null
-                        ? fetch(kind, key, isRequired, (part, source) -> keep(kind, key, part, source))
+                        ? fetch(
+                                kind,
+                                key,
+                                isRequired,
+                                (part, source) -> keep(kind, key, part, source))
                         : Future.succeededFuture(Optional.of(known));
         return found.map(part -> {
             part.ifPresentOrElse(one -> addToBody(kind, one), () -> body.addMissing(kind));

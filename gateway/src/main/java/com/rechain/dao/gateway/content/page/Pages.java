@@ -64,7 +64,9 @@ public final class Pages {
         return route.template().startsWith(PublicRoutes.PAGES);
     }
 
-    /** @param token the access token; null if the caller is not signed in */
+    /**
+     * @param token the access token; null if the caller is not signed in
+     */
     public void respond(
             Call call, Route route, @Nullable VerifiedToken token, Forwarder forwarder) {
         if (token == null) {

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * One service response within a page, with the values needed to request the page's other parts.
+ *
  * @param json the body as the service has sent it
  * @param facts values extracted from the body; their meaning depends on the {@link PartKind}
  * @param people the ids of the authors that the body names

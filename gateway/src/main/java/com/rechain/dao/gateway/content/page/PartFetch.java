@@ -36,11 +36,14 @@ final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector 
     private final Promise<Optional<Fetched>> outcome = Promise.promise();
     private @Nullable PartMark mark;
 
-    /** @param mark the service's caching rules; null if the part must not be cached */
+    /**
+     * @param mark the service's caching rules; null if the part must not be cached
+     */
     record Fetched(Part part, @Nullable PartMark mark) {}
 
     /**
-     * @param isRequired whether the part is required; if so, its error becomes the caller's response
+     * @param isRequired whether the part is required; if so, its error becomes the caller's
+     *     response
      */
     PartFetch(Call call, PartKind kind, String address, boolean isRequired) {
         this.call = call;

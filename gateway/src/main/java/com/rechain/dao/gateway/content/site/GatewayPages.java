@@ -19,7 +19,9 @@ public final class GatewayPages {
     private final Map<String, LocalPage> forPrograms;
     private final WebApp app;
 
-    /** @param forPrograms pages outside the web app, such as the API description, by path */
+    /**
+     * @param forPrograms pages outside the web app, such as the API description, by path
+     */
     public GatewayPages(Map<String, LocalPage> forPrograms, WebApp app) {
         this.forPrograms = Map.copyOf(forPrograms);
         this.app = app;

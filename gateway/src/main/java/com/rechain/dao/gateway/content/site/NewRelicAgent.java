@@ -34,6 +34,7 @@ public final class NewRelicAgent {
 
     /**
      * The agent as configured; empty if neither application id nor license key is set.
+     *
      * @throws IllegalArgumentException if a setting is missing or invalid
      */
     public static Optional<NewRelicAgent> of(NewRelicConfig config) {

@@ -53,7 +53,9 @@ final class WebFile implements LocalPage {
     private final @Nullable Variant brotli;
     private final @Nullable Variant gzip;
 
-    /** @param extraPolicy extra directives for the content security policy; usually empty */
+    /**
+     * @param extraPolicy extra directives for the content security policy; usually empty
+     */
     WebFile(
             String path,
             byte[] content,
@@ -104,7 +106,8 @@ final class WebFile implements LocalPage {
         if (isDocument) {
             headers.set(OPENER_POLICY, "same-origin");
         }
-        if (IfNoneMatch.matches(call.request().getHeader(HttpHeaders.IF_NONE_MATCH), variant.tag())) {
+        if (IfNoneMatch.matches(
+                call.request().getHeader(HttpHeaders.IF_NONE_MATCH), variant.tag())) {
             GatewayResponses.send(call, 304, new byte[0]);
             return;
         }

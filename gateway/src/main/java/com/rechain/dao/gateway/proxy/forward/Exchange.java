@@ -193,7 +193,8 @@ final class Exchange {
                 forwarder.metrics.recordShed(route.service(), priority, Shed.SERVICE);
                 finish(FailureProblems.serviceOverloaded(route.service()));
             }
-            case InstanceChoice.NoneLeft _ -> finish(FailureProblems.of(previousResult, route.service()));
+            case InstanceChoice.NoneLeft _ ->
+                    finish(FailureProblems.of(previousResult, route.service()));
         }
     }
 

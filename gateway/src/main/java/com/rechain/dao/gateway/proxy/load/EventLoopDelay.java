@@ -76,7 +76,11 @@ public final class EventLoopDelay {
         if (isLate && remaining > 0) {
             return PROBE_MILLIS;
         }
-        rejectedPriorities = Math.clamp(isLate ? rejectedPriorities + 1 : rejectedPriorities - 1, 0, Priority.VOTE.ordinal());
+        rejectedPriorities =
+                Math.clamp(
+                        isLate ? rejectedPriorities + 1 : rejectedPriorities - 1,
+                        0,
+                        Priority.VOTE.ordinal());
         probes = 0;
         return (remaining + 1) * PROBE_MILLIS;
     }

@@ -38,7 +38,9 @@ final class BrowserMetrics {
     private final RouteTable routes;
     private final Set<String> pages;
 
-    /** @param pages the path templates of all pages of the web app */
+    /**
+     * @param pages the path templates of all pages of the web app
+     */
     BrowserMetrics(MeterRegistry registry, RouteTable routes, Set<String> pages) {
         this.registry = registry;
         this.routes = routes;

@@ -27,6 +27,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
 
     /**
      * One page view.
+     *
      * @param page the page's path template, as the browser reports it
      * @param largestPaint in milliseconds
      * @param interactionDelay in milliseconds
@@ -70,6 +71,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
 
     /**
      * An error in a script of the app.
+     *
      * @param page the path template of the page where it occurred
      * @param kind the name of the error's type
      */
@@ -103,8 +105,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
 
     private static void checkRange(String field, @Nullable Number value, int max) {
         // Written this way so that NaN is out of range.
-        boolean isInRange =
-                value == null || value.doubleValue() >= 0 && value.doubleValue() <= max;
+        boolean isInRange = value == null || value.doubleValue() >= 0 && value.doubleValue() <= max;
         check(isInRange, "`%s`: expected 0 to %d.".formatted(field, max));
     }
 

@@ -71,7 +71,9 @@ public final class Upstream {
         candidates = only(candidates, i -> i.hasCapacity(traffic, priority));
         while (!candidates.isEmpty()) {
             Instance chosen =
-                    traffic.isPacedByCaller() ? fewest(candidates, traffic) : balancer.choose(candidates);
+                    traffic.isPacedByCaller()
+                            ? fewest(candidates, traffic)
+                            : balancer.choose(candidates);
             if (chosen.tryAcquire(traffic, priority)) {
                 return new InstanceChoice.Chosen(chosen);
             }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs cleanup actions exactly once when a request ends, however it ends.
+ *
  * <p>No single Vert.x handler does that. The end handler is skipped if the response is closed
  * during its last write, and no handler runs after a reset in HTTP/1. So only this class may set
  * those handlers or reset a response. Used only on the event loop of the request.

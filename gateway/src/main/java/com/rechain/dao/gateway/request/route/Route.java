@@ -5,8 +5,9 @@ import java.util.Set;
 
 /**
  * A set of public paths and the service that they belong to.
+ *
  * @param template path segments; {@code *} matches one segment, and a final {@code **} matches zero
- * or more
+ *     or more
  * @param methods the methods that the route supports
  * @param priority the route's priority under overload
  * @param shared whether the micro-cache may share a response between callers, if its headers allow

@@ -82,10 +82,10 @@ public final class Gateway {
 
     /**
      * @param pages the pages outside the web app, by path; {@code /health} and the page for browser
-     * reports are added
+     *     reports are added
      * @param app the web app
      * @param redis carries purges of the micro-cache and counts of requests; null if there is no
-     * Redis
+     *     Redis
      * @param tls configures the server for TLS if TLS is configured
      */
     public Gateway(

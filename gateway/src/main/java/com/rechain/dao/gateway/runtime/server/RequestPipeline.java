@@ -100,7 +100,8 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
                 tokens.ignoreToken(call.request());
                 respond(call, route, null);
             }
-            case AuthVerdict.Refused(Problem problem) -> GatewayResponses.sendProblem(call, problem);
+            case AuthVerdict.Refused(Problem problem) ->
+                    GatewayResponses.sendProblem(call, problem);
         }
     }
 

@@ -35,7 +35,9 @@ class AccountConcurrencyLimitTest {
 
         leave(AccountConcurrencyLimit.FLOOD_THRESHOLD - 1);
         assertThat(gone)
-                .hasSize(AccountConcurrencyLimit.MAX_RUNNING + AccountConcurrencyLimit.FLOOD_THRESHOLD)
+                .hasSize(
+                        AccountConcurrencyLimit.MAX_RUNNING
+                                + AccountConcurrencyLimit.FLOOD_THRESHOLD)
                 .isSorted();
         assertThat(turns.pauseNanos(ada, 1_000)).isZero();
         leave(1);

@@ -36,6 +36,7 @@ public class Addresses {
 
     /**
      * The URLs of the files that the user may read.
+     *
      * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     AddressesView of(List<String> keys, UUID readerId) {
@@ -46,6 +47,7 @@ public class Addresses {
 
     /**
      * The files that the user may read, in the order of their keys.
+     *
      * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     public List<ReadableFile> readable(List<String> keys, UUID readerId) {

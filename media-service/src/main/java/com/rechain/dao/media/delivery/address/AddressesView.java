@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public record AddressesView(List<Address> addresses) {
     /**
      * The URL of a file. To get a picture in another width or format, append it to the path.
+     *
      * @param query the signature parameters; null if the URL needs none
      * @param expiresAt null if the URL does not expire
      */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file named in a URL: {@code {key}[-{width}][.{format}]}.
+ *
  * @param width the width to read from the store; 0 for a document
  * @param format null if the {@code Accept} header decides, and for a document
  */

@@ -32,6 +32,7 @@ class ServedFiles {
 
     /**
      * The response for a file.
+     *
      * @param caching the value of {@code Cache-Control}
      */
     Response of(

@@ -33,6 +33,7 @@ public final class FileCheck {
 
     /**
      * Checks a complete file.
+     *
      * @param name the uploaded file name, possibly with a path; empty if there is none
      */
     public static FileVerdict check(Path received, String name) {

@@ -4,6 +4,7 @@ package com.rechain.dao.media.processing.format;
 public sealed interface FileVerdict {
     /**
      * The file may be encoded (a picture) or stored as it is (a document).
+     *
      * @param name the display and download name, without a path and with the type's extension
      */
     record Accepted(FileType type, String name) implements FileVerdict {}

@@ -18,6 +18,7 @@ public record EncodedPicture(int width, int height, String colour, List<Variant>
 
     /**
      * One encoded file.
+     *
      * @param width the nominal width: 400, 800 or 1600. The picture itself may be narrower.
      */
     @SuppressWarnings("ArrayRecordComponent") // Passed on to the store, never compared.

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 public interface PictureEncoder {
     /**
      * Re-encodes a received file: upright, in sRGB, without metadata. Blocks until it is done.
+     *
      * @param received a complete file that {@link FileCheck} accepted as a picture
      */
     PictureOutcome encode(Path received);

@@ -50,6 +50,7 @@ public class DiscardedContents {
     /**
      * Deletes the content of the oldest due entry. A lease lets instances share the work. A failed
      * entry is retried after five minutes and does not block the others.
+     *
      * @return the number of entries processed: 1, or 0 if none is due
      */
     public int deleteDue() {

@@ -73,7 +73,8 @@ public class FileCatalogue {
             return new AddFileOutcome.Present(
                     FileRows.find(connection, file.key().hash()).orElseThrow());
         }
-        Optional<Problem> exceeded = quotas.tryCharge(connection, uploaderId, spaceId, file.bytes());
+        Optional<Problem> exceeded =
+                quotas.tryCharge(connection, uploaderId, spaceId, file.bytes());
         if (exceeded.isPresent()) {
             FileRows.remove(connection, file.id());
             return new AddFileOutcome.Exceeded(exceeded.get());
@@ -120,6 +121,7 @@ public class FileCatalogue {
 
     /**
      * Deletes a file's row and content. Must be called in a transaction.
+     *
      * @return false if {@code condition} does not hold, or the file is already deleted or banned
      */
     public boolean delete(Connection connection, MediaFile file, Condition condition)
@@ -133,6 +135,7 @@ public class FileCatalogue {
     /**
      * Deletes a file's content and blocks it from being uploaded again. Must be called in a
      * transaction.
+     *
      * @return false if the file does not exist or was already banned
      */
     public boolean ban(Connection connection, MediaFile file) throws SQLException {

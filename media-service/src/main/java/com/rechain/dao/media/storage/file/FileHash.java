@@ -25,6 +25,7 @@ public final class FileHash {
 
     /**
      * The hash of a received file.
+     *
      * @param placeId the id of the space, or of the user for a profile picture
      */
     public static String of(UUID placeId, Path received) {

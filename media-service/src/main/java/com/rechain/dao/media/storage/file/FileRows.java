@@ -73,6 +73,7 @@ final class FileRows {
 
     /**
      * Adds a file. Returns false if there is one with the same hash.
+     *
      * @param checkAt when to check whether other services use the file
      */
     static boolean add(Connection connection, MediaFile file, Instant checkAt) throws SQLException {
@@ -91,8 +92,9 @@ final class FileRows {
 
     /**
      * Keeps a file at least until {@code checkAt}. Returns false if it is deleted or banned.
+     *
      * @param sharedUntil if the sender is not the original uploader, the time until which that
-     * uploader cannot delete the file
+     *     uploader cannot delete the file
      */
     static boolean keep(
             Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file that was uploaded.
+ *
  * @param id names its content in the storage
  * @param spaceId null for a profile picture
  * @param uploaderId null after the account was closed

@@ -31,7 +31,8 @@ public class Quotas {
             "UPDATE daily_usage SET day = ?, bytes = ? WHERE account_id = ?";
     private static final String ADD_SPACE =
             "INSERT INTO space_usage (space_id, bytes) VALUES (?, 0) ON DUPLICATE KEY UPDATE bytes = bytes";
-    private static final String SELECT_SPACE_USAGE = "SELECT bytes FROM space_usage WHERE space_id = ?";
+    private static final String SELECT_SPACE_USAGE =
+            "SELECT bytes FROM space_usage WHERE space_id = ?";
     private static final String CHANGE_SPACE =
             "UPDATE space_usage SET bytes = bytes + ? WHERE space_id = ?";
     private static final String LOCK = " FOR UPDATE";
@@ -63,12 +64,14 @@ public class Quotas {
      * Locks the usage rows of the user and the space, and adds {@code bytes}; or returns the
      * problem if that would exceed a quota. Must be called in a transaction.
      */
-    Optional<Problem> tryCharge(Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
+    Optional<Problem> tryCharge(
+            Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         long ofSpace = spaceId == null ? 0 : lock(connection, spaceId);
         Sql.of(ADD_PERSON).with(personId, today).update(connection);
-        long ofPerson = number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
+        long ofPerson =
+                number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
         Optional<Problem> exceeded = exceeded(ofPerson, ofSpace, bytes);
         if (exceeded.isEmpty()) {
             Sql.of(SET_PERSON).with(today, ofPerson + bytes, personId).update(connection);

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A file that can be served to users who may see its space.
+ *
  * @param id names its content in the storage
  * @param spaceId null for a profile picture
  * @param isOpen whether anyone with its URL may read it

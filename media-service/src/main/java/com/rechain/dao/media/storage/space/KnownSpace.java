@@ -21,6 +21,7 @@ public record KnownSpace(
 
     /**
      * Converts a space as user-service describes it.
+     *
      * @param visibility the name of the visibility in user-service
      * @param logo the key of a picture; null if there is none
      * @param cover the key of a picture; null if there is none

@@ -31,7 +31,8 @@ public class SpaceAccess {
         return switch (users.membership(spaceId, userId)) {
             case Membership.Member _ -> refuseIfClosed(spaceId);
             case Membership.NotMember _ ->
-                    Optional.of(nonMemberProblem(spaceId, "Only members of the space may add files."));
+                    Optional.of(
+                            nonMemberProblem(spaceId, "Only members of the space may add files."));
             case Membership.Unknown _ -> Optional.of(MediaProblem.membershipUnknown());
         };
     }
@@ -39,6 +40,7 @@ public class SpaceAccess {
     /**
      * Why {@code caller} may not remove other users' files; empty for a moderator of the space or
      * an operator of the platform. API tokens never count as operators.
+     *
      * @param spaceId null for a profile picture
      */
     public Optional<Problem> checkModeration(Caller caller, @Nullable UUID spaceId) {

@@ -8,9 +8,11 @@ import java.util.stream.Stream;
 
 /**
  * Stores files by name, shared by all instances of the service.
+ *
  * <p>A name has at most 200 characters and consists of segments separated by {@code /}. A segment
  * has lower-case letters, digits, {@code .}, {@code _} and {@code -}, and begins with a letter or
  * digit. Other names cause an {@link IllegalArgumentException}.
+ *
  * <p>All methods block. They throw {@link StoreException} if the storage can't be used.
  */
 public interface FileStore {

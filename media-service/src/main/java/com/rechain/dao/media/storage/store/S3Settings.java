@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * The connection settings of an S3 bucket.
+ *
  * @param prefix the prefix of all object names, such as {@code media/}; may be empty
  * @param endpoint the URL of the storage; empty for AWS
  * @param isPathStyle whether the bucket name is in the URL's path instead of its host name

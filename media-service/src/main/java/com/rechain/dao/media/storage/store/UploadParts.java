@@ -11,6 +11,7 @@ public interface UploadParts {
     /**
      * Stores the next part. After a lost connection the same part may arrive again, even
      * concurrently and with another length.
+     *
      * @param offset where the part begins: at most {@link #length}
      */
     void append(UUID uploadId, long offset, Path part);

@@ -62,6 +62,7 @@ class Removals {
 
     /**
      * Removes a file.
+     *
      * @param reason required to remove other users' files, and files that are in use
      * @return why the removal was refused; empty if it succeeded
      */

@@ -44,6 +44,7 @@ public class UnusedFiles {
     /**
      * Checks a batch of due files, and deletes those found unused for the second time. A lease lets
      * instances share the work.
+     *
      * @return how many files were checked
      */
     int check() {

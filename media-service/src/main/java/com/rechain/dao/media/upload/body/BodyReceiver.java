@@ -40,11 +40,12 @@ public class BodyReceiver {
     }
 
     /**
-     * Writes the next {@code maxBytes} bytes, or fewer if the body ends first. After a failure, {@code
-     * target} holds the bytes received so far.
+     * Writes the next {@code maxBytes} bytes, or fewer if the body ends first. After a failure,
+     * {@code target} holds the bytes received so far.
+     *
      * @return how many bytes were written
      * @throws ProblemException {@code request-timeout} if the connection is lost or the body takes
-     * too long, {@code storage-unavailable} if the disk is full
+     *     too long, {@code storage-unavailable} if the disk is full
      */
     public long receive(InputStream body, Path target, long maxBytes) {
         try (OutputStream out = Files.newOutputStream(target)) {

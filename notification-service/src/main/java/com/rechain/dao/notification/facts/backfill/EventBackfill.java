@@ -57,7 +57,8 @@ public class EventBackfill {
      * Events from before the installation are skipped, because the import covers their changes.
      * Blocks while another service is down, so that events stay in order.
      */
-    public boolean prepareIfNews(ConsumerRecord<String, String> record) throws InterruptedException {
+    public boolean prepareIfNews(ConsumerRecord<String, String> record)
+            throws InterruptedException {
         Event event;
         Subject subject;
         try {

@@ -48,6 +48,7 @@ public class ProposalBackfill {
     /**
      * Imports the next page of running votes. It is safe for several instances to do this at once,
      * or to repeat a page after a crash.
+     *
      * @return whether more pages remain
      */
     boolean importNextPage() {

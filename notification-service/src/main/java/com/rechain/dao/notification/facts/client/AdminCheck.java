@@ -22,6 +22,7 @@ public class AdminCheck {
 
     /**
      * Returns the error for a user who is not an admin of the space; empty for an admin.
+     *
      * @param forbidden the error for callers who can see the space
      * @param notFound the error for callers who must not learn that the space exists
      */
@@ -40,7 +41,8 @@ public class AdminCheck {
         return switch (users.membership(spaceId, userId)) {
             case Membership.Member member when allowed.test(member.role()) -> Optional.empty();
             case Membership.Member _ -> Optional.of(forbidden);
-            case Membership.NotMember _ -> Optional.of(nonMemberProblem(spaceId, forbidden, notFound));
+            case Membership.NotMember _ ->
+                    Optional.of(nonMemberProblem(spaceId, forbidden, notFound));
             case Membership.Unknown _ -> Optional.of(NotificationProblem.membershipUnknown());
         };
     }

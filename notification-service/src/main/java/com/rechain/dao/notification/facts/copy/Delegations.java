@@ -97,6 +97,7 @@ public class Delegations {
 
     /**
      * Removes the delegations from and to a member who has left.
+     *
      * @return the member's former delegates
      */
     public Set<UUID> end(UUID spaceId, UUID memberId) {

@@ -33,6 +33,7 @@ public class Installation {
 
     /**
      * The progress of importing the votes that were running at the installation.
+     *
      * @param until the id of the last imported vote; null before the first page
      * @param complete whether all of them are imported
      */

@@ -17,6 +17,7 @@ public final class ReminderTime {
     /**
      * Returns the time when a third of the voting period is left, but at most a day. Returns null
      * if that is right after the opening, as in votes of less than half an hour.
+     *
      * @param announcedAt when people were notified that voting has begun
      */
     public static @Nullable Instant of(Instant startedAt, Instant endsAt, Instant announcedAt) {

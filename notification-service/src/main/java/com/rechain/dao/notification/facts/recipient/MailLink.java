@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface MailLink {
     /**
      * The link can still be used.
+     *
      * @param path its URL path on the platform
      * @param code a numeric code for use on another device; null except for sign-in links
      * @param invitee null except for invitation links

@@ -85,6 +85,7 @@ public class InvitationCheck {
     /**
      * Holds back an invitation to a mail address, unless the reader wants it at once. A held mail
      * moves into the reader's daily summary, or is reported to the inviter as unsubscribed.
+     *
      * @return why it is not sent; empty if it is to be sent
      */
     public Optional<String> holdBack(ClaimedMail mail, MailInvitee reader, Timing timing) {

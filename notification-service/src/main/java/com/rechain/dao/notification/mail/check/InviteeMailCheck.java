@@ -75,7 +75,8 @@ public class InviteeMailCheck {
         List<UUID> frozen =
                 mails.stream()
                         .filter(mail ->
-                                InviteeMails.isInviteeMail(mail) && proposalId(mail).equals(proposalId))
+                                InviteeMails.isInviteeMail(mail)
+                                        && proposalId(mail).equals(proposalId))
                         .map(InviteeMails::invitationId)
                         .toList();
         Map<UUID, InviteeContact> people = electorates.invitees(proposal.spaceId(), frozen);

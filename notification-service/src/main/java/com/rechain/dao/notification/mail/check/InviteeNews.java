@@ -6,6 +6,7 @@ import com.rechain.dao.platform.domain.userservice.MailInvitee;
 
 /**
  * News of a vote that can be mailed to an invitee now.
+ *
  * @param path the URL path that accepts the invitation and then opens the proposal
  */
 public record InviteeNews(

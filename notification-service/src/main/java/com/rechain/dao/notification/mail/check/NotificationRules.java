@@ -39,7 +39,8 @@ final class NotificationRules {
             case VOTE_OPENED, VOTE_ENDS_SOON -> canStillVote();
             case DELEGATION ->
                     reader().isMember() && (news.variant() != Variant.GIVEN || isDelegate());
-            case REPLY -> reader().isMember() && facts.commentMatches(news, CommentState::isReadable);
+            case REPLY ->
+                    reader().isMember() && facts.commentMatches(news, CommentState::isReadable);
             case MENTION -> reader().isMember() && isMentioned();
             case MODERATION -> isModerationInForce();
             case EXECUTION_FAILED -> isFailureOpen();
@@ -86,7 +87,8 @@ final class NotificationRules {
             case UNMUTED -> reader.isMember() && !isMuted();
             case COMMENT_REPORTED ->
                     reader.isModerator() && facts.commentMatches(news, CommentState::reported);
-            case COMMENT_HIDDEN -> reader.seesSpace() && facts.commentMatches(news, CommentState::hidden);
+            case COMMENT_HIDDEN ->
+                    reader.seesSpace() && facts.commentMatches(news, CommentState::hidden);
             case COMMENT_SHOWN ->
                     reader.seesSpace() && facts.commentMatches(news, CommentState::isReadable);
             // These acts of moderation cannot be undone.

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 /**
  * The current facts about the notifications in a batch of mails. Each lookup runs when the first
  * mail needs it, and throws if a service does not respond.
+ *
  * @param missingVoters by proposal, the eligible readers who have not voted
  * @param endedActions the proposals whose actions cannot be started again
  */

@@ -46,7 +46,10 @@ public class MailComposer {
                                 mails.stream().filter(ClaimedMail::isAboutNotifications).toList()));
         Supplier<PresentFacts> presentFacts =
                 BatchLookup.once(() ->
-                        present.read(mailFacts.get().all(), mailFacts.get().proposals(), mailFacts.get().links()));
+                        present.read(
+                                mailFacts.get().all(),
+                                mailFacts.get().proposals(),
+                                mailFacts.get().links()));
         Function<ClaimedMail, ComposeOutcome> request = requested.writerOf(mails);
         Map<String, Function<ClaimedMail, ComposeOutcome>> writers = new HashMap<>();
         for (BatchComposer composer : composers) {

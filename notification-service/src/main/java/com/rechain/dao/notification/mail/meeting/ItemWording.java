@@ -28,9 +28,10 @@ import org.commonmark.parser.Parser;
 
 /**
  * An agenda item's Markdown, converted to plain text for the meeting notice.
+ *
  * @param isCut whether the text was truncated
  * @param documents the names of the attached files, even those after the cut. They are not linked,
- * because a private file has no permanent URL
+ *     because a private file has no permanent URL
  */
 public record ItemWording(List<String> lines, boolean isCut, List<String> documents) {
     private static final Parser MARKDOWN = Parser.builder().build();
@@ -68,7 +69,8 @@ public record ItemWording(List<String> lines, boolean isCut, List<String> docume
         }
         String whole = text.toString().strip();
         boolean isCut = whole.codePointCount(0, whole.length()) > maxLength;
-        String shown = isCut ? whole.substring(0, whole.offsetByCodePoints(0, maxLength)) + "…" : whole;
+        String shown =
+                isCut ? whole.substring(0, whole.offsetByCodePoints(0, maxLength)) + "…" : whole;
         return new ItemWording(
                 shown.lines().map(String::strip).filter(line -> !line.isEmpty()).toList(),
                 isCut,

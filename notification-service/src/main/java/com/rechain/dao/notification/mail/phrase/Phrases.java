@@ -53,7 +53,8 @@ public class Phrases {
         if (text == null) {
             throw new IllegalArgumentException("No text " + key + " in " + language);
         }
-        return PLACEHOLDER.matcher(text)
+        return PLACEHOLDER
+                .matcher(text)
                 .replaceAll(placeholder ->
                         Matcher.quoteReplacement(
                                 isolated(language, values.getOrDefault(placeholder.group(1), ""))));

@@ -15,6 +15,7 @@ public class Templates {
 
     /**
      * Renders the template {@code file} with {@code values}.
+     *
      * @param root the variable name under which the template accesses the values
      */
     public String fill(String file, String root, Map<String, Object> values) {

@@ -18,10 +18,12 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
 
     /**
      * Computes the outcome of an attempt. A mail that has failed for too long is given up.
-     * @param otherMailIsAccepted whether the server accepts other mail without throttling. If not, a
-     * rejection may be due to a sending limit of the SMTP account, and the mail is kept
+     *
+     * @param otherMailIsAccepted whether the server accepts other mail without throttling. If not,
+     *     a rejection may be due to a sending limit of the SMTP account, and the mail is kept
      */
-    static MailOutcome of(AttemptedMail tried, boolean otherMailIsAccepted, MailConfig config, Instant now) {
+    static MailOutcome of(
+            AttemptedMail tried, boolean otherMailIsAccepted, MailConfig config, Instant now) {
         ClaimedMail mail = tried.mail();
         return switch (tried.result()) {
             case SendResult.Sent _ -> new MailOutcome(mail, "SENT", "", null);
@@ -30,7 +32,8 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
             case SendResult.Paused(String why, boolean _) -> retried(mail, "PAUSED", why, now);
             case SendResult.Postponed(String why) -> retried(mail, "POSTPONED", why, now);
             case SendResult.Delayed(String why) -> delayed(mail, why, true, config, now);
-            case SendResult.Rejected(String why) -> delayed(mail, why, otherMailIsAccepted, config, now);
+            case SendResult.Rejected(String why) ->
+                    delayed(mail, why, otherMailIsAccepted, config, now);
         };
     }
 
@@ -39,7 +42,9 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
         ExponentialBackoff pause =
                 new ExponentialBackoff(config.firstPause(), config.longestPause());
         Instant next = now.plus(pause.after(mail.tries()));
-        return mayGiveUp && next.isAfter(mail.giveUpAt()) && hasExhaustedRetries(mail, pause, config)
+        return mayGiveUp
+                        && next.isAfter(mail.giveUpAt())
+                        && hasExhaustedRetries(mail, pause, config)
                 ? ended(mail, "GIVEN_UP", why)
                 : retried(mail, "DELAYED", why, next);
     }

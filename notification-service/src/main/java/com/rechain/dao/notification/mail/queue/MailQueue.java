@@ -126,8 +126,10 @@ public class MailQueue {
         Instant now = clock.instant();
         primary.transact(
                         connection -> {
-                            MailRateLimit.Verdict verdict = rateLimit.applyResults(connection, tried, now);
-                            boolean othersPass = isOtherMailAccepted(connection, verdict.tried(), now);
+                            MailRateLimit.Verdict verdict =
+                                    rateLimit.applyResults(connection, tried, now);
+                            boolean othersPass =
+                                    isOtherMailAccepted(connection, verdict.tried(), now);
                             List<MailOutcome> outcomes =
                                     verdict.tried().stream()
                                             .map(one ->
@@ -145,8 +147,8 @@ public class MailQueue {
     }
 
     /** Whether the server accepts other mail. False unless a rejected mail is overdue. */
-    private boolean isOtherMailAccepted(Connection connection, List<AttemptedMail> tried, Instant now)
-            throws SQLException {
+    private boolean isOtherMailAccepted(
+            Connection connection, List<AttemptedMail> tried, Instant now) throws SQLException {
         return tried.stream()
                         .anyMatch(one ->
                                 one.result() instanceof SendResult.Rejected
@@ -181,7 +183,9 @@ public class MailQueue {
     MailQueueView state() {
         MailRows.Waiting backlog = primary.call(rows::waiting);
         return new MailQueueView(
-                backlog.number(), backlog.oldest(), backlog.number() > 0 && primary.call(rateLimit::isPaused));
+                backlog.number(),
+                backlog.oldest(),
+                backlog.number() > 0 && primary.call(rateLimit::isPaused));
     }
 
     @Scheduled(every = "15s")

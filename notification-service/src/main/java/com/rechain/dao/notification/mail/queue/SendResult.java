@@ -14,6 +14,7 @@ public sealed interface SendResult {
     /**
      * The SMTP server accepts no mail from us: it is unreachable, or refuses the account or the
      * sender. This does not count as an attempt.
+     *
      * @param mayBeThisMail whether this mail's recipient or content could also be the cause
      */
     record Paused(String why, boolean mayBeThisMail) implements SendResult {}

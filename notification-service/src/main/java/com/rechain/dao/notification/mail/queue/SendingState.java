@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rate limit and the pause that all instances share. During a pause they send one mail at a
  * time, the probe, until the server accepts one.
+ *
  * @param nextAt no mail is claimed before this moment
  * @param failures the number of consecutive failures; 0 if the queue is not paused
  * @param probe the mail that is being tried during a pause

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The texts of a mail, in one language.
+ *
  * @param name the name in the greeting; null for a mail without greeting
  * @param space the name of the space that the whole mail is about; null if there is none
  * @param items one, or several in a summary
@@ -35,6 +36,7 @@ public record MailContent(
 
     /**
      * One piece of news in a mail.
+     *
      * @param title the text for the subject line
      * @param heading may be empty
      * @param lead the short text above the button

@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A mail that is ready to be sent.
+ *
  * @param senderPrefix text before the sender's name, as in "Harbour via"; may be empty
  * @param unsubscribeUrl the page to unsubscribe from such mails; null for mandatory mails
  * @param calendar an iCalendar object to attach

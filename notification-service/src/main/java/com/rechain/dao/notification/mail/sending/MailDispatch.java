@@ -93,7 +93,8 @@ class MailDispatch {
                     List<ClaimedMail> mails = claim.apply(batch - inFlight);
                     Function<ClaimedMail, ComposeOutcome> writer = composer.writerOf(mails);
                     mails.forEach(mail ->
-                            threads.execute(() -> results.add(composeAndSend(mail, writer, pausesBefore))));
+                            threads.execute(
+                                    () -> results.add(composeAndSend(mail, writer, pausesBefore))));
                     inFlight += mails.size();
                     if (mails.isEmpty()) {
                         nextClaim = System.nanoTime() + config.every().toNanos();

@@ -60,6 +60,7 @@ class AccessTokens {
 
     /**
      * Returns the cached token, or fetches a new one.
+     *
      * @throws IOException with the provider's message; filter it with {@link #withoutSecrets}
      */
     synchronized String current() throws IOException {
@@ -67,7 +68,8 @@ class AccessTokens {
             Instant requestedAt = clock.instant();
             JsonNode granted = grant(requestToken());
             long seconds = granted.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS);
-            renewAt = requestedAt.plusSeconds(Math.clamp(seconds, 0, MAX_LIFETIME_SECONDS) * 9 / 10);
+            renewAt =
+                    requestedAt.plusSeconds(Math.clamp(seconds, 0, MAX_LIFETIME_SECONDS) * 9 / 10);
             token = granted.path("access_token").asText();
             String next = granted.path("refresh_token").asText("");
             if (!refreshToken.isEmpty() && !next.isEmpty()) {

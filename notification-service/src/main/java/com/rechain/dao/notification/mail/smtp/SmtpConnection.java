@@ -40,8 +40,9 @@ final class SmtpConnection extends SMTPTransport {
 
     /**
      * Sends a mail, connecting first if needed. Returns empty if the server accepted it.
+     *
      * @param good a known valid recipient, to test whether a rejection is specific to this mail's
-     * recipient
+     *     recipient
      */
     synchronized Optional<SmtpFailure> send(
             MimeMail mail, MailAddress good, SendListener listener) {

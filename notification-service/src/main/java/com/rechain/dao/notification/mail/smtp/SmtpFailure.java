@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * Why the SMTP server did not accept a mail.
+ *
  * @param replied false if the connection failed or timed out
  * @param text the server's reply with its code, or a description of the error
  * @param onlyThisRecipient whether the server is known to accept other recipients right now

@@ -21,8 +21,9 @@ final class SmtpSettings {
 
     /**
      * Builds the session properties.
+     *
      * @param oauth whether to sign in with an OAuth token. It may grant access to the whole
-     * mailbox, so optional TLS becomes required
+     *     mailbox, so optional TLS becomes required
      * @param timer aborts writes that take too long
      */
     static Properties of(

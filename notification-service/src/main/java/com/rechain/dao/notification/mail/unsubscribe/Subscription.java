@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mails that a link unsubscribes from.
+ *
  * @param readerId the account id, or the hash of the mail address if there is no account
  * @param kind the kind of news in the mail; null if it had several
  * @param language the language of the mail, and of the page

@@ -53,7 +53,8 @@ public class UnsubscribeLinks {
         String content =
                 String.join(
                         SEPARATOR,
-                        (subscription.hasAccount() ? "" : NO_ACCOUNT_PREFIX) + subscription.readerId(),
+                        (subscription.hasAccount() ? "" : NO_ACCOUNT_PREFIX)
+                                + subscription.readerId(),
                         kind == null ? SEVERAL_KINDS : kind.name(),
                         subscription.language().name());
         byte[] text = content.getBytes(UTF_8);

@@ -71,7 +71,8 @@ public class NotificationReads {
                                 .collect(Collectors.toSet()));
         return rows.stream()
                 .map(row ->
-                        NotificationView.of(row, fetchedSpaces.get(row.notification().news().spaceId())))
+                        NotificationView.of(
+                                row, fetchedSpaces.get(row.notification().news().spaceId())))
                 .toList();
     }
 }

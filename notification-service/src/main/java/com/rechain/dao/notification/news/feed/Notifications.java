@@ -73,9 +73,9 @@ public class Notifications {
     }
 
     /**
-     * Like {@link #notifyAccounts}, but people who already have a notification of the kind {@code other}
-     * about this subject get no second one. Theirs is delivered at the earlier of the two preferred
-     * times.
+     * Like {@link #notifyAccounts}, but people who already have a notification of the kind {@code
+     * other} about this subject get no second one. Theirs is delivered at the earlier of the two
+     * preferred times.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public void notifyOrAdvance(
@@ -85,7 +85,8 @@ public class Notifications {
         }
         Set<UUID> alreadyNotified =
                 primary.call(connection ->
-                        NotificationRows.alreadyNotified(connection, accountIds, other, news.subjectId()));
+                        NotificationRows.alreadyNotified(
+                                connection, accountIds, other, news.subjectId()));
         preferences
                 .of(alreadyNotified, news.kind(), news.spaceId())
                 .forEach((account, timings) -> {
@@ -94,12 +95,17 @@ public class Notifications {
                     primary.call(connection ->
                             NotificationRows.advance(connection, row, other, news.subjectId()));
                 });
-        notifyAccounts(news, accountIds.stream().filter(account -> !alreadyNotified.contains(account)).toList());
+        notifyAccounts(
+                news,
+                accountIds.stream().filter(account -> !alreadyNotified.contains(account)).toList());
     }
 
     private static NewRow row(UUID account, ChannelTimings timings, Instant now) {
         return new NewRow(
-                account, Ids.next(), deliveryTime(timings.app(), now), deliveryTime(timings.mail(), now));
+                account,
+                Ids.next(),
+                deliveryTime(timings.app(), now),
+                deliveryTime(timings.mail(), now));
     }
 
     private static @Nullable Instant deliveryTime(Timing timing, Instant now) {

@@ -49,6 +49,7 @@ public class DailySummaries {
 
     /**
      * A person whose notifications wait for a summary.
+     *
      * @param hour the summary hour that the person has chosen; null for the default
      */
     public record Waiting(UUID accountId, Instant since, @Nullable Integer hour) {}

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A notification event for many recipients, leased by one instance.
+ *
  * @param handles the people whom a comment mentions; empty for other news
  * @param toldUntil the id of the last person notified so far; null before the first page
  * @param leasedUntil identifies the lease. If another lease has replaced it, nothing is stored

@@ -120,8 +120,9 @@ public class Announcements {
 
     /**
      * Notifies one page of recipients, and stores the announcement's progress.
+     *
      * @return the announcement, positioned at the next page; empty if it is done or the lease was
-     * lost
+     *     lost
      */
     @Transactional
     Optional<Announcement> notifyPage(Announcement announcement, RecipientPage page) {
@@ -154,7 +155,8 @@ public class Announcements {
             notifications.notifyOrAdvance(once, people, NotificationKind.REPLY);
         } else {
             // A frozen electorate still includes people who have left the space since.
-            notifications.notifyAccounts(news, members.withoutDeparted(announcement.spaceId(), people));
+            notifications.notifyAccounts(
+                    news, members.withoutDeparted(announcement.spaceId(), people));
         }
     }
 

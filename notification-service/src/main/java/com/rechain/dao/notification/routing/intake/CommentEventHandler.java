@@ -109,7 +109,8 @@ public class CommentEventHandler implements EventHandler {
                 notifyOfComment(event, required(comment.spaceId(), "spaceId"), comment);
             }
             case REPORTED -> notifyOfReport(event, payloads.read(event, ReportFacts.class));
-            case MODERATED -> notifyOfModeration(event, payloads.read(event, ModerationFacts.class));
+            case MODERATED ->
+                    notifyOfModeration(event, payloads.read(event, ModerationFacts.class));
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
         }
     }

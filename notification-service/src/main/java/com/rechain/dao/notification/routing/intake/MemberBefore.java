@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member's role and weight before a person or a proposal changed them, from {@code
  * membership.changed.v1}.
+ *
  * @param changedBy null if a proposal made the change
  */
 record MemberBefore(

@@ -245,7 +245,8 @@ public class ProposalEventHandler implements EventHandler {
                 List.of(proposal.authorId()));
     }
 
-    private void notifyOfFailedExecution(Event event, KnownProposal proposal, @Nullable String detail) {
+    private void notifyOfFailedExecution(
+            Event event, KnownProposal proposal, @Nullable String detail) {
         List<UUID> people = new ArrayList<>(members.admins(proposal.spaceId()));
         people.add(proposal.authorId());
         notifications.notifyAccounts(

@@ -50,6 +50,7 @@ class Mailings {
 
     /**
      * One kind of mail about a meeting, for all members and invitees.
+     *
      * @param toldUntil the id of the last recipient queued so far; null before the first page
      */
     record Mailing(

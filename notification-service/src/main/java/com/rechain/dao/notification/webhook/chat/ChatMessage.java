@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message for any chat. Its texts are unescaped, and may contain any user input.
+ *
  * @param link the URL that the title links to
  * @param text the sentences below the title; may be empty
  * @param end null unless the message says when voting ends

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A delivery that this instance has leased for sending. Others skip it until the lease ends.
+ *
  * @param tries the number of attempts, including this one; reset when an admin resends it
  * @param claimedUntil identifies the lease. If another lease has replaced it, the result is only
- * logged
+ *     logged
  */
 record ClaimedDelivery(
         UUID id,

@@ -140,7 +140,9 @@ public class Deliveries {
         Duration requestedPause = isChat ? applyChatResponse(target, result, now) : Duration.ZERO;
         Instant next =
                 again
-                        ? now.plus(Collections.max(List.of(requestedPause, backoff.after(delivery.tries()))))
+                        ? now.plus(
+                                Collections.max(
+                                        List.of(requestedPause, backoff.after(delivery.tries()))))
                         : null;
         String detail =
                 isChat ? ChatAddress.withoutSecret(result.detail(), target.url()) : result.detail();
@@ -153,14 +155,17 @@ public class Deliveries {
     /**
      * Switches off a webhook whose chat is gone, or pauses it after a Retry-After. Chats block
      * senders that ignore this, which would affect all spaces.
+     *
      * @return the pause; zero if there is none
      */
-    private Duration applyChatResponse(ClaimedDelivery.Target chat, WebhookResult result, Instant now) {
+    private Duration applyChatResponse(
+            ClaimedDelivery.Target chat, WebhookResult result, Instant now) {
         if (result instanceof WebhookResult.Refused refused && refused.gone()) {
             webhooks.switchOff(chat.id(), chat.version());
         }
         if (result instanceof WebhookResult.Unsure unsure && unsure.retryAfter().isPositive()) {
-            Duration requestedPause = Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
+            Duration requestedPause =
+                    Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
             webhooks.hold(chat.id(), chat.version(), now.plus(requestedPause));
             return requestedPause;
         }

@@ -34,7 +34,8 @@ class TurnsTest {
     void workThatHangsDelaysOthersOnlyForAWhile() {
         Turns impatient = new Turns(1, Duration.ofMillis(1));
 
-        assertThat(impatient.runLimited(() -> impatient.runLimited(() -> "done"))).isEqualTo("done");
+        assertThat(impatient.runLimited(() -> impatient.runLimited(() -> "done")))
+                .isEqualTo("done");
     }
 
     @Test

@@ -52,7 +52,9 @@ final class Plans {
                 .tearDownOnlyAfterMainThreadsDone();
     }
 
-    /** @param signedIn whether to send an access token; an empty header would be refused */
+    /**
+     * @param signedIn whether to send an access token; an empty header would be refused
+     */
     private static DslHttpSampler write(String step, String method, boolean signedIn) {
         DslHttpSampler sampler = sampler(step, method).header("Content-Type", "application/json");
         if (signedIn) {

@@ -4,6 +4,7 @@ import java.util.List;
 
 /**
  * The results of one benchmark.
+ *
  * @param what description of the benchmark
  * @param peer the baseline that it was compared with; empty without one
  * @param how the method of measurement

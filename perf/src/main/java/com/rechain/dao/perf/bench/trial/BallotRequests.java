@@ -20,6 +20,7 @@ public final class BallotRequests {
 
     /**
      * The next ballot. Counts across loads, so that no ballot is sent twice unchanged.
+     *
      * @param ignored the request's number within its load
      */
     public PlannedRequest next(long ignored) {

@@ -84,8 +84,8 @@ public final class EventLog {
             List<TopicPartition> partitions = partitions(consumer);
             Map<TopicPartition, Long> end = consumer.endOffsets(partitions);
             consumer.assign(partitions);
-            partitions.forEach(
-                    partition -> consumer.seek(partition, startOffsets.getOrDefault(partition, 0L)));
+            partitions.forEach(partition ->
+                    consumer.seek(partition, startOffsets.getOrDefault(partition, 0L)));
             while (partitions.stream()
                     .anyMatch(partition ->
                             consumer.position(partition) < end.getOrDefault(partition, 0L))) {

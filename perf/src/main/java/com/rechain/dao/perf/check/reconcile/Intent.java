@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A ballot that a voter tried to cast, with the final response.
+ *
  * @param key its idempotency key; also sent as the ballot's reason, to link the stored ballot to
- * its request
+ *     its request
  * @param status the HTTP status; 0 if there was no response
  * @param receipt null unless the ballot was acknowledged
  */

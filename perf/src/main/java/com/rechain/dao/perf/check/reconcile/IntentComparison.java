@@ -27,6 +27,7 @@ public final class IntentComparison {
 
     /**
      * The result of the comparison.
+     *
      * @param lost acknowledged ballots that are not stored as their receipts say
      * @param doubled ballots that are stored more than once
      */

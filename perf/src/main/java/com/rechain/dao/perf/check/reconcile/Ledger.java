@@ -39,6 +39,7 @@ public interface Ledger {
 
     /**
      * One revision of a voter's ballot.
+     *
      * @param logged how many times it appears in the public log
      */
     record Revision(
@@ -49,6 +50,7 @@ public interface Ledger {
 
     /**
      * An uploaded file.
+     *
      * @param readable whether it is available and its content is not marked for deletion
      */
     record File(String id, String name, long bytes, boolean readable) implements Stored {

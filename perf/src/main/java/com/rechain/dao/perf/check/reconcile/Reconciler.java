@@ -50,7 +50,8 @@ public final class Reconciler {
     private void checkRegistrations(String prefix, List<RequestLine> writes) {
         List<Ledger.Account> accounts = ledger.accounts(prefix);
         new WriteAudit("account", writes, mismatches).compare(accounts);
-        requireOneEventEach("user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
+        requireOneEventEach(
+                "user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
     }
 
     private void checkProposals(String prefix, String space, List<RequestLine> writes) {

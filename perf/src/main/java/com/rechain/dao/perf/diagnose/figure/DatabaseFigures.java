@@ -18,14 +18,17 @@ record DatabaseFigures(ObservationWindow window, double requests) {
             String prefix = server + ".";
             figures.put(prefix + "cores", window.delta(server, "cpu_seconds") / seconds);
             figures.put(prefix + "questions", window.delta(server, "questions") / requests);
-            figures.put(prefix + "scanned", window.delta(server, "handler_read_rnd_next") / requests);
             figures.put(
-                    prefix + "scanned_per_s", window.delta(server, "handler_read_rnd_next") / seconds);
+                    prefix + "scanned", window.delta(server, "handler_read_rnd_next") / requests);
+            figures.put(
+                    prefix + "scanned_per_s",
+                    window.delta(server, "handler_read_rnd_next") / seconds);
             figures.put(
                     prefix + "read_per_sent",
                     sent == 0 ? 0 : window.delta(server, "rows_read") / sent);
             figures.put(
-                    prefix + "lock_ms_per_s", window.delta(server, "innodb_row_lock_time") / seconds);
+                    prefix + "lock_ms_per_s",
+                    window.delta(server, "innodb_row_lock_time") / seconds);
             figures.put(
                     prefix + "lock_waits", window.delta(server, "innodb_row_lock_waits") / seconds);
             figures.put(prefix + "fsyncs", window.delta(server, "innodb_data_fsyncs") / seconds);

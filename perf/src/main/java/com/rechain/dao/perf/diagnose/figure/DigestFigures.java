@@ -37,7 +37,8 @@ public final class DigestFigures {
             figures.put(prefix + "per_request", count / requests);
             figures.put(
                     prefix + "time_share", digest.path("millis").asDouble() / Math.max(1e-9, time));
-            figures.put(prefix + "examined_per_sent", digest.path("rowsExamined").asDouble() / sent);
+            figures.put(
+                    prefix + "examined_per_sent", digest.path("rowsExamined").asDouble() / sent);
             figures.put(prefix + "without_index", digest.path("withoutIndex").asDouble() / count);
         }
     }

@@ -14,12 +14,13 @@ public record FigureComparison(Figures run, Figures healthy) {
     }
 
     /**
-     * Whether a figure is at least {@code factor} the healthy one and exceeds it by {@code minIncrease}.
-     * The factor alone would flag tiny figures, and the difference alone would flag noise in large
-     * ones.
+     * Whether a figure is at least {@code factor} the healthy one and exceeds it by {@code
+     * minIncrease}. The factor alone would flag tiny figures, and the difference alone would flag
+     * noise in large ones.
      */
     public boolean grew(String name, double factor, double minIncrease) {
-        return current(name) >= factor * healthy(name) && current(name) - healthy(name) >= minIncrease;
+        return current(name) >= factor * healthy(name)
+                && current(name) - healthy(name) >= minIncrease;
     }
 
     /** The figure divided by the threshold of {@link #grew}: 1 at the threshold. */

@@ -25,8 +25,10 @@ final class LoadCurve {
                         .map(LoadCurve::point)
                         .filter(point -> point.perSecond() > 0 && point.n() >= 1)
                         .toList();
-        double minConcurrency = points.stream().mapToDouble(ScalabilityLaw.Point::n).min().orElse(1);
-        double maxConcurrency = points.stream().mapToDouble(ScalabilityLaw.Point::n).max().orElse(1);
+        double minConcurrency =
+                points.stream().mapToDouble(ScalabilityLaw.Point::n).min().orElse(1);
+        double maxConcurrency =
+                points.stream().mapToDouble(ScalabilityLaw.Point::n).max().orElse(1);
         return points.size() < MIN_SECONDS || maxConcurrency < SPREAD * minConcurrency
                 ? Optional.empty()
                 : Optional.of(ScalabilityLaw.fit(points));

@@ -40,7 +40,8 @@ public final class ApplicationRules {
                                 Cause.ALLOCATION_STORM,
                                 service.evidenceLine(
                                         "memory allocated per request of %s", ".alloc_kb", " KB"),
-                                service.evidenceLine("share of the time in garbage collections", ".gc", ""),
+                                service.evidenceLine(
+                                        "share of the time in garbage collections", ".gc", ""),
                                 service.evidenceLine("CPU per request", ".cpu_us", " us")));
     }
 
@@ -56,7 +57,8 @@ public final class ApplicationRules {
                                 Cause.CPU_IN_HANDLER,
                                 service.evidenceLine("CPU per request of %s", ".cpu_us", " us"),
                                 service.evidenceLine("CPU used", ".cores", " cores"),
-                                service.evidenceLine("share of the time in garbage collections", ".gc", ""),
+                                service.evidenceLine(
+                                        "share of the time in garbage collections", ".gc", ""),
                                 service.evidenceLine("its response time", ".served_ms", " ms")));
     }
 }

@@ -39,10 +39,13 @@ public final class CacheRule implements Rule {
         double expected = figures.healthy(cache + ".hit");
         double late = figures.current(cache + ".kept_late");
         double early = figures.current(cache + ".kept_early");
-        if (expected - hit >= MIN_HIT_RATE_DROP && figures.current(cache + ".loaded") >= MIN_LOADED_SHARE) {
+        if (expected - hit >= MIN_HIT_RATE_DROP
+                && figures.current(cache + ".loaded") >= MIN_LOADED_SHARE) {
             return Optional.of(Cause.CACHE_TTL);
         }
-        if (expected - hit >= MIN_HIT_RATE_DROP && expected >= MIN_HIT_RATE_DROP && late - early < MIN_HIT_RATE_RISE) {
+        if (expected - hit >= MIN_HIT_RATE_DROP
+                && expected >= MIN_HIT_RATE_DROP
+                && late - early < MIN_HIT_RATE_RISE) {
             return Optional.of(Cause.CACHE_OFF);
         }
         // Entries that live less than a second, such as tallies, never become warm.
@@ -58,8 +61,11 @@ public final class CacheRule implements Rule {
      * few reads.
      */
     private static double minRise(FigureComparison figures, String cache) {
-        double reads = Math.max(1, figures.current(cache + ".gets") * figures.current("seconds") / 3);
-        double kept = (figures.current(cache + ".kept_early") + figures.current(cache + ".kept_late")) / 2;
+        double reads =
+                Math.max(1, figures.current(cache + ".gets") * figures.current("seconds") / 3);
+        double kept =
+                (figures.current(cache + ".kept_early") + figures.current(cache + ".kept_late"))
+                        / 2;
         double chance = DEVIATIONS * Math.sqrt(2 * kept * (1 - kept) / reads);
         double usual =
                 figures.healthy(cache + ".kept_late") - figures.healthy(cache + ".kept_early");
@@ -68,7 +74,9 @@ public final class CacheRule implements Rule {
 
     private static Finding finding(FigureComparison figures, String cache, Cause cause) {
         double lost =
-                Math.max(figures.healthy(cache + ".hit") - figures.current(cache + ".hit"), MIN_HIT_RATE_RISE);
+                Math.max(
+                        figures.healthy(cache + ".hit") - figures.current(cache + ".hit"),
+                        MIN_HIT_RATE_RISE);
         return new Finding(
                 cause,
                 cache,

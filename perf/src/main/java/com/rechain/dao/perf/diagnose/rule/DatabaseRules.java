@@ -29,7 +29,8 @@ public final class DatabaseRules {
                                         ".scanned", ""),
                                 server.evidenceLine(
                                         "rows read for each row returned", ".read_per_sent", ""),
-                                server.evidenceLine("CPU used by the database", ".cores", " cores")));
+                                server.evidenceLine(
+                                        "CPU used by the database", ".cores", " cores")));
     }
 
     /**
@@ -42,9 +43,12 @@ public final class DatabaseRules {
                 .map(pool ->
                         pool.finding(
                                 Cause.N_PLUS_ONE,
-                                pool.evidenceLine("statements per request of %s", ".statements", ""),
-                                pool.evidenceLine("average time of a statement", ".query_ms", " ms"),
-                                pool.evidenceLine("connections in use on average", ".pool_active", "")));
+                                pool.evidenceLine(
+                                        "statements per request of %s", ".statements", ""),
+                                pool.evidenceLine(
+                                        "average time of a statement", ".query_ms", " ms"),
+                                pool.evidenceLine(
+                                        "connections in use on average", ".pool_active", "")));
     }
 
     /**
@@ -61,7 +65,8 @@ public final class DatabaseRules {
                                         "waiting time for row locks per second",
                                         ".lock_ms_per_s",
                                         " ms"),
-                                server.evidenceLine("waits for a row lock per second", ".lock_waits", ""),
+                                server.evidenceLine(
+                                        "waits for a row lock per second", ".lock_waits", ""),
                                 figures.sentence(
                                         "response time of voting-service",
                                         "voting-service.served_ms",
@@ -81,8 +86,10 @@ public final class DatabaseRules {
                                 pool.evidenceLine(
                                         "average wait for a connection of %s",
                                         ".pool_wait_ms", " ms"),
-                                pool.evidenceLine("most connections in use at once", ".pool_size", ""),
-                                pool.evidenceLine("threads waiting on average", ".pool_awaiting", ""),
+                                pool.evidenceLine(
+                                        "most connections in use at once", ".pool_size", ""),
+                                pool.evidenceLine(
+                                        "threads waiting on average", ".pool_awaiting", ""),
                                 queue(pool)));
     }
 

@@ -17,7 +17,8 @@ record Excess(FigureComparison figures, String subject, double factor) {
             FigureComparison figures, String figure, double times, double minIncrease) {
         return figures.run().between("", figure).stream()
                 .filter(one -> figures.grew(one + figure, times, minIncrease))
-                .map(one -> new Excess(figures, one, figures.excess(one + figure, times, minIncrease)));
+                .map(one ->
+                        new Excess(figures, one, figures.excess(one + figure, times, minIncrease)));
     }
 
     /** Like {@link #grown}, but skips subjects that have no healthy figure to compare with. */

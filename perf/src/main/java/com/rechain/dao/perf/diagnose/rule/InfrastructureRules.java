@@ -41,7 +41,8 @@ public final class InfrastructureRules {
                                 service.evidenceLine(
                                         "waiting time of the gateway beyond the response time of %s",
                                         ".hop_ms", " ms"),
-                                service.evidenceLine("response time of the service", ".served_ms", " ms"),
+                                service.evidenceLine(
+                                        "response time of the service", ".served_ms", " ms"),
                                 figures.sentence("processors busy", "host.cpu", "")));
     }
 
@@ -56,7 +57,8 @@ public final class InfrastructureRules {
                         service.findingAt(
                                 "replica",
                                 Cause.REPLICA_BEHIND,
-                                service.evidenceLine("replica lag, measured by %s", ".replica_lag_s", " s"),
+                                service.evidenceLine(
+                                        "replica lag, measured by %s", ".replica_lag_s", " s"),
                                 service.evidenceLine(
                                         "share of its reads on the primary",
                                         ".reads_at_primary",

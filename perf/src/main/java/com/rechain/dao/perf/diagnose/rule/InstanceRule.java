@@ -27,8 +27,8 @@ public final class InstanceRule implements Rule {
                 figures.run().between(prefix, ".served_ms").stream()
                         .filter(instance -> figures.current(prefix + instance + ".served_ms") > 0)
                         .sorted(
-                                Comparator.comparingDouble(
-                                        instance -> figures.current(prefix + instance + ".served_ms")))
+                                Comparator.comparingDouble(instance ->
+                                        figures.current(prefix + instance + ".served_ms")))
                         .toList();
         if (instances.size() < 2) {
             return Stream.empty();

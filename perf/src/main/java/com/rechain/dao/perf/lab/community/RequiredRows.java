@@ -27,7 +27,8 @@ public final class RequiredRows {
         if (rows < wanted) {
             throw new UsageException(
                     "%s at scale %s needs %d rows in %s, but there are %d: run ./dao up and ./dao perf seed, then this test with --url."
-                            .formatted(loadCase.name(), loadCase.scale().text(), wanted, table, rows));
+                            .formatted(
+                                    loadCase.name(), loadCase.scale().text(), wanted, table, rows));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.UUID;
 
 /**
  * The data that visits need besides members and open proposals.
+ *
  * @param slug the slug of the members' space
  * @param decided a proposal with a result
  * @param cookies an unused refresh cookie for each voter

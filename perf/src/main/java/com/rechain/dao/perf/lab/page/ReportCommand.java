@@ -67,7 +67,9 @@ public final class ReportCommand implements PerfCommand {
                 page,
                 PageTemplate.render(
                         new RunPage(
-                                readRunData(folder), before, DiagnoseCommand.diagnosis(folder.path()))));
+                                readRunData(folder),
+                                before,
+                                DiagnoseCommand.diagnosis(folder.path()))));
     }
 
     private static Charts.RunData readRunData(RunFolder folder) {

@@ -30,7 +30,8 @@ public record BusiestResource(int second, String resource, double percent, List<
         return percent >= SATURATED;
     }
 
-    public static BusiestResource of(LoadCase loadCase, RequestCounts load, ResourceSeries resources) {
+    public static BusiestResource of(
+            LoadCase loadCase, RequestCounts load, ResourceSeries resources) {
         int second = new RunCurve(loadCase, load).kneeSecond();
         List<Share> shares = new ArrayList<>();
         add(shares, "processors of the machine", resources.cpuPercent(), second);

@@ -69,7 +69,9 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         List<Point> points = new ArrayList<>();
         for (int second = 0; second < seconds(); second++) {
             int current = second;
-            points.add(new Point(second, count(slot -> slot.second() == current && filter.test(slot))));
+            points.add(
+                    new Point(
+                            second, count(slot -> slot.second() == current && filter.test(slot))));
         }
         return new Series(name, "/s", points);
     }

@@ -27,14 +27,20 @@ public final class RunAssessment {
         double p95 = mainStepMillis(load, 95);
         verdicts.add(
                 Verdict.band(
-                        "p95 latency", "ms", p95, required(bands.latency().get(loadCase.scenario()))));
+                        "p95 latency",
+                        "ms",
+                        p95,
+                        required(bands.latency().get(loadCase.scenario()))));
         verdicts.add(resource("errorPercent", "%", errorPercent(load)));
         addMeanVerdict(verdicts, "cpuPercent", resources.cpuPercent());
         addMeanVerdict(verdicts, "memoryPercent", resources.memoryPercent());
         addMeanVerdict(verdicts, "diskPercent", resources.diskPercent());
         addMeanVerdict(verdicts, "networkPercent", resources.networkPercent());
         verdicts.add(
-                resource("databaseConnections", "", withinRun(resources.databaseConnections()).max()));
+                resource(
+                        "databaseConnections",
+                        "",
+                        withinRun(resources.databaseConnections()).max()));
         addMeanVerdict(verdicts, "cacheMissPercent", resources.cacheMissPercent());
         addGoalVerdicts(verdicts, load, resources);
         return verdicts;
@@ -53,7 +59,8 @@ public final class RunAssessment {
                         && !(loadCase.type().mayBeRefused() && RequestCounts.turnedAway(slot)));
     }
 
-    private void addGoalVerdicts(List<Verdict> verdicts, RequestCounts load, ResourceSeries resources) {
+    private void addGoalVerdicts(
+            List<Verdict> verdicts, RequestCounts load, ResourceSeries resources) {
         Goals goals = loadCase.goals();
         RunCurve curve = new RunCurve(loadCase, load);
         Double p99 = goals.p99Millis();

@@ -15,11 +15,12 @@ import java.util.TreeMap;
 /**
  * {@code run.json}: the description and results of a run. It is written last: a folder without it
  * contains no finished run.
+ *
  * @param format version of the folder's format, 1
  * @param begin when the first request was sent, in epoch milliseconds
  * @param judged whether latency and resource limits can fail the run
  * @param passed whether the run is valid, all writes are reconciled and, if it is judged, no limit
- * is exceeded
+ *     is exceeded
  * @param reasons why it did not pass, each a sentence
  */
 public record RunSummary(

@@ -5,12 +5,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rating of a figure.
+ *
  * @param kind {@code band} for a limit that all load tests share, {@code goal} for a goal of this
- * test
+ *     test
  * @param atLeast whether higher is better
  * @param warning a band's warning limit; null for a goal, as is {@code critical}
  * @param place the range of the measured value; for a goal TARGET if reached, otherwise
- * ABOVE_TARGET
+ *     ABOVE_TARGET
  */
 public record Verdict(
         String name,

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The job file: all input for a load tool's script, as JSON.
+ *
  * @param prefix prefix of every name and key of this run
  * @param callers maximum number of requests in flight
  * @param pictures paths of the pictures to upload; empty in other scenarios

@@ -10,8 +10,9 @@ import java.util.Map;
 
 /**
  * A server or process whose metrics are read once a second.
+ *
  * @param section the JSON object in a timeline line that holds it, such as {@code services}; empty
- * for the top level
+ *     for the top level
  * @param name its name in that section, such as {@code voting-service-1}
  */
 public record MetricSource(String section, String name, Reading reading) {

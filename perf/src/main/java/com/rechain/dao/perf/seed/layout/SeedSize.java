@@ -5,6 +5,7 @@ import java.time.Instant;
 
 /**
  * The amount of data to seed.
+ *
  * @param largest number of votes on the largest proposal
  * @param seed seed for all random choices
  * @param at the current time for the seeded data; the same values give the same data

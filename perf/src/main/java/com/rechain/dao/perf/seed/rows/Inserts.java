@@ -25,7 +25,9 @@ public final class Inserts implements RowSink, AutoCloseable {
         this.total = total;
     }
 
-    /** @param total a counter to which the number of inserted rows is added */
+    /**
+     * @param total a counter to which the number of inserted rows is added
+     */
     public static Inserts into(PlatformDatabases target, Schema schema, AtomicLong total)
             throws SQLException {
         Connection connection = target.primary(schema);

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * mfrggzdfmztwq2lknnwg23tpobyxe43u-1600x1200-a3b18c} for a picture. A key always refers to the same
  * bytes. A picture's key also contains its size and average colour, so that a page can reserve the
  * right space before the picture loads.
+ *
  * @param hash identifies the file: 160 bits in base 32
  * @param picture the size and colour, null for a document
  */
@@ -24,6 +25,7 @@ public record FileKey(String hash, @Nullable Picture picture) {
 
     /**
      * The size of a picture, after it was rotated upright.
+     *
      * @param colour the average colour, as six hexadecimal digits
      */
     public record Picture(int width, int height, String colour) {}

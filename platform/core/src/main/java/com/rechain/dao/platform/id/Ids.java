@@ -35,6 +35,7 @@ public final class Ids {
 
     /**
      * The inverse of {@link #toBytes}.
+     *
      * @throws IllegalArgumentException if there are not exactly 16 bytes
      */
     public static UUID fromBytes(byte[] bytes) {

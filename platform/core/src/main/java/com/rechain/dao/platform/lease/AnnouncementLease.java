@@ -121,7 +121,8 @@ public final class AnnouncementLease {
         Map<String, Long> holders = new HashMap<>();
         peers.forEach((instance, peer) -> {
             long remaining = peer.lastHeard() + LENGTH_NANOS - now;
-            if (remaining > 0 && (audience == Audience.PLATFORM || peer.service().equals(service))) {
+            if (remaining > 0
+                    && (audience == Audience.PLATFORM || peer.service().equals(service))) {
                 holders.put(instance, remaining);
             }
         });
@@ -137,7 +138,8 @@ public final class AnnouncementLease {
         List<Peer> sameService =
                 peers.values().stream().filter(peer -> peer.service().equals(service)).toList();
         boolean found =
-                olderVersionUntil - now > 0 || sameService.stream().anyMatch(peer -> isSilent(peer, now));
+                olderVersionUntil - now > 0
+                        || sameService.stream().anyMatch(peer -> isSilent(peer, now));
         peers.values()
                 .removeIf(peer ->
                         isSilent(peer, now)

@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 /**
  * Notifies other processes through Redis that the cached entries with a tag are invalid. Its text
  * is the version and the tag, separated by a space.
+ *
  * @param version when the change was made, in microseconds on the primary's clock
  */
 public record InvalidationMessage(long version, String tag) {

@@ -74,11 +74,13 @@ public final class HostMetrics implements MeterBinder {
 
     private void registerDisk(MeterRegistry registry) {
         registerByteCounter(registry, "dao.process.disk.read", io, at -> at.value("read_bytes"));
-        registerByteCounter(registry, "dao.process.disk.written", io, at -> at.value("write_bytes"));
+        registerByteCounter(
+                registry, "dao.process.disk.written", io, at -> at.value("write_bytes"));
     }
 
     private void registerNetwork(MeterRegistry registry) {
-        registerByteCounter(registry, "dao.network.received", interfaces, at -> total(at, RECEIVED));
+        registerByteCounter(
+                registry, "dao.network.received", interfaces, at -> total(at, RECEIVED));
         registerByteCounter(registry, "dao.network.sent", interfaces, at -> total(at, SENT));
         Gauge.builder("dao.network.link", () -> linkBitsPerSecond / 8.0)
                 .baseUnit("bytes_per_second")

@@ -27,7 +27,7 @@ public final class HttpCalls {
 
     /**
      * @param limit the timeout for all attempts together; unlike a request's own timeout, it covers
-     * the body too, unless that is a stream
+     *     the body too, unless that is a stream
      * @throws IOException if there is no response in time
      */
     public static <T> HttpResponse<T> send(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The position of a span in a distributed trace, in the format of the W3C recommendation "Trace
  * Context" (level 1).
+ *
  * @param traceId 32 lower-case hex digits, not all zero
  * @param spanId 16 lower-case hex digits, not all zero
  * @param flags {@code 01} if the trace is sampled, otherwise {@code 00}

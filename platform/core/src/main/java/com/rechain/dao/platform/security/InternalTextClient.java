@@ -26,8 +26,9 @@ public final class InternalTextClient implements AutoCloseable {
 
     /**
      * Sends {@code request} and returns the response body.
+     *
      * @throws IOException if the status is not 200, or the body is too large or takes longer than
-     * {@code limit}
+     *     {@code limit}
      */
     public String fetch(HttpRequest.Builder request, Duration limit)
             throws IOException, InterruptedException {

@@ -100,8 +100,7 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
         try {
             keys =
                     JwkSet.parse(
-                            texts.fetch(
-                                    HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
+                            texts.fetch(HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
             failing = false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The claims of a verified access token: its user, session, expiry and scope.
+ *
  * @param sessionId for a program, the id of its token; for a link from a mail, the id of the link
  * @param grant null unless the scope is {@link AccessScope#BALLOT}
  */

@@ -120,7 +120,9 @@ final class InvisibleCharacters {
     private boolean isStrong(int i, int step, boolean rightToLeft) {
         for (int reach = 1; reach <= REACH; reach++) {
             int c = at(i + step * reach);
-            switch (isInvisible(c) ? UCharacterDirection.BOUNDARY_NEUTRAL : UCharacter.getDirection(c)) {
+            switch (isInvisible(c)
+                    ? UCharacterDirection.BOUNDARY_NEUTRAL
+                    : UCharacter.getDirection(c)) {
                 case UCharacterDirection.LEFT_TO_RIGHT -> {
                     return !rightToLeft;
                 }

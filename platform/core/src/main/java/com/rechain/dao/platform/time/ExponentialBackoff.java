@@ -8,6 +8,7 @@ public record ExponentialBackoff(Duration first, Duration longest) {
 
     /**
      * The delay before the next attempt.
+     *
      * @param failures the number of failures so far, at least 1
      */
     public Duration after(int failures) {

@@ -105,6 +105,7 @@ public class CacheRegistry implements AnnouncementListener {
     /**
      * Notifies the observers in all instances, with one Redis command, of changes that need no
      * immediate invalidation. If Redis is down, the other instances are notified when it is back.
+     *
      * @param versions the time of the change, by tag
      */
     public void announce(Map<String, Long> versions) {

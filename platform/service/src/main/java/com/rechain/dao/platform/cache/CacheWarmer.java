@@ -42,7 +42,8 @@ public class CacheWarmer {
         caches.afterFlush(this::warmLater);
         caches.all().forEach(this::warmLater);
         long millis = PUBLISH_EVERY.toMillis();
-        timer.scheduleWithFixedDelay(this::publishReadCounts, millis, millis, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                this::publishReadCounts, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -70,7 +71,9 @@ public class CacheWarmer {
 
     /** The most-read keys of {@code cache}. */
     List<HotKey> hottest(TieredCache<?, ?> cache, int limit) {
-        return limit == 0 ? List.of() : hotKeys.mostRead(caches.redisKeys(), cache.spec().name(), limit);
+        return limit == 0
+                ? List.of()
+                : hotKeys.mostRead(caches.redisKeys(), cache.spec().name(), limit);
     }
 
     /** Starts warming {@code cache} in the background. */

@@ -110,6 +110,7 @@ public final class TieredCache<K, V> {
     /**
      * The values of several keys, in their order. Local misses are loaded in one batch, which
      * concurrent callers with the same misses share. Redis is not used.
+     *
      * @param isUsable whether a cached entry is good enough for this reader
      */
     public Map<K, V> getAll(
@@ -122,7 +123,8 @@ public final class TieredCache<K, V> {
         List<K> missing = new ArrayList<>();
         for (K key : keys) {
             CacheEntry<V> cached = local.find(key);
-            boolean isHit = cached != null && cached.isNewerThan(freshness) && isUsable.test(cached);
+            boolean isHit =
+                    cached != null && cached.isNewerThan(freshness) && isUsable.test(cached);
             found.put(key, cached != null && isHit ? cached.value() : null);
             if (!isHit) {
                 missing.add(key);

@@ -39,7 +39,9 @@ final class SchemaUse {
                     .forEach(use::add);
         }
         if (shared.getParameters() != null) {
-            shared.getParameters().values().forEach(each -> use.add(each.getSchema(), use.inRequests));
+            shared.getParameters()
+                    .values()
+                    .forEach(each -> use.add(each.getSchema(), use.inRequests));
         }
         if (shared.getResponses() != null) {
             shared.getResponses().values().forEach(use::add);

@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * The payload of {@code moderation.acted.v1}: a log entry, and the files that media-service must
  * hide or show again.
+ *
  * @param fileKeys the hashes of those files' keys
  */
 record ModerationActed(

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the moderation log.
+ *
  * @param userId the affected person: the author of the comment, or the muted member
  */
 @Schema(name = "ModerationEntry")

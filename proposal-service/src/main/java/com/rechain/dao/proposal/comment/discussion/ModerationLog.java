@@ -51,6 +51,7 @@ public class ModerationLog {
 
     /**
      * The target of a moderation action.
+     *
      * @param userId the author of the comment, or the muted member
      * @param fileKeys the files that are hidden or shown together with the comment
      */

@@ -59,7 +59,10 @@ public class ModerationService {
                     log.add(
                             ModerationAction.COMMENT_HIDDEN,
                             moderatorId,
-                            subject(spaceId, comment, files.usedOnlyBy(spaceId, proposalId, commentId)),
+                            subject(
+                                    spaceId,
+                                    comment,
+                                    files.usedOnlyBy(spaceId, proposalId, commentId)),
                             reason);
                     return true;
                 });

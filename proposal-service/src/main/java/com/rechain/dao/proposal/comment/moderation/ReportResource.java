@@ -65,7 +65,9 @@ public class ReportResource {
                 spaceId,
                 caller.require().userId(),
                 _ ->
-                        Response.ok(reports.unsettled(Objects.requireNonNull(spaceId), size, cursor))
+                        Response.ok(
+                                        reports.unsettled(
+                                                Objects.requireNonNull(spaceId), size, cursor))
                                 .build());
     }
 }

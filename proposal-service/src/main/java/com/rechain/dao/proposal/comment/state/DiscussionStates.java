@@ -33,6 +33,7 @@ public class DiscussionStates {
 
     /**
      * The current state of a comment.
+     *
      * @param reported whether it has an unsettled report
      * @param mentions the handles that its current text mentions
      */

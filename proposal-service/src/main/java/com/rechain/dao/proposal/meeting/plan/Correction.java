@@ -32,8 +32,9 @@ record Correction(MeetingChange change, Participant by) {
 
     /**
      * Applies a new notice. If nothing changes, no correction step is recorded.
+     *
      * @param wanted the new details and items. The items have complete rules, and the ids of the
-     * items that they replace
+     *     items that they replace
      */
     void apply(Meeting wanted, @Nullable String reason) {
         Meeting meeting = change.meeting();

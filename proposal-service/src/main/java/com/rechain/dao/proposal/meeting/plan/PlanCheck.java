@@ -81,7 +81,10 @@ final class PlanCheck {
     List<MeetingItem> items() {
         List<@Nullable MeetingItemRequest> given = request.items();
         if (given == null || given.isEmpty() || given.size() > MeetingLimits.ITEMS) {
-            addError("items", "count", "There must be 1 to %d items.".formatted(MeetingLimits.ITEMS));
+            addError(
+                    "items",
+                    "count",
+                    "There must be 1 to %d items.".formatted(MeetingLimits.ITEMS));
             return List.of();
         }
         List<MeetingItem> items = new ArrayList<>();

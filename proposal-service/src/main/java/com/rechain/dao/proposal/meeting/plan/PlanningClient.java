@@ -91,6 +91,7 @@ public class PlanningClient {
 
     /**
      * Validates that the people whom these items exclude are in the register.
+     *
      * @param path returns the field name prefix for the item at an index
      */
     public List<FieldError> exclusionErrors(

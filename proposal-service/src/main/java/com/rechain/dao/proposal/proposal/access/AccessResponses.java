@@ -13,6 +13,7 @@ public final class AccessResponses {
 
     /**
      * Runs {@code action} if the caller may see the space's published proposals; else 404 or 503.
+     *
      * @param action receives whether everyone may see the proposal
      */
     public static Response whenVisible(

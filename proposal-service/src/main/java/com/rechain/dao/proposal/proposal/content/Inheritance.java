@@ -13,7 +13,8 @@ public final class Inheritance {
 
     /** The wording with only the given choices. An election also drops the others' sections. */
     public static Wording among(List<String> remaining, Wording before, boolean isElection) {
-        List<String> removed = before.choices().stream().filter(name -> !remaining.contains(name)).toList();
+        List<String> removed =
+                before.choices().stream().filter(name -> !remaining.contains(name)).toList();
         return new Wording(
                 before.title(),
                 isElection && !removed.isEmpty()

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a proposal as its author sent it. Fields may be missing or wrong. {@code
  * ContentCheck} turns it into a {@link Wording}, or refuses it.
+ *
  * @param rules the rules that the author chose; null for the defaults of the voting system
  * @param actions the actions to run if the proposal succeeds
  * @param timelock the delay of the actions, and the proposal that must be executed first

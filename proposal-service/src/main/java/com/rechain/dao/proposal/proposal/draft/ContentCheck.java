@@ -243,7 +243,10 @@ public final class ContentCheck {
             }
             Integer other = seen.putIfAbsent(identity.apply(text), i);
             if (other != null) {
-                addError(fieldPath, "distinct", duplicateMessage(text, given.get(other), field + "[" + other + "]"));
+                addError(
+                        fieldPath,
+                        "distinct",
+                        duplicateMessage(text, given.get(other), field + "[" + other + "]"));
             }
             texts.add(text);
         }

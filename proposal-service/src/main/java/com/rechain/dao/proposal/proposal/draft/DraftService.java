@@ -66,6 +66,7 @@ public class DraftService {
 
     /**
      * Stores a new draft with the next number of its space.
+     *
      * @param decimals the decimals of the weight amounts in the content; null for the space's
      * @param scale the space's scale; null if the content has no amounts
      */
@@ -94,9 +95,10 @@ public class DraftService {
 
     /**
      * Applies {@code patch} to the draft.
+     *
      * @param scale the scale of the weight amounts in the patch; null if it has none
      * @throws JsonProcessingException if the patch has unknown fields or wrong types; nothing is
-     * stored then
+     *     stored then
      */
     @Transactional
     public DraftOutcome edit(

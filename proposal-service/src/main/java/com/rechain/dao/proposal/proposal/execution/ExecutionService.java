@@ -153,7 +153,8 @@ public class ExecutionService {
             }
             case ActionResult.Done _ -> Optional.of(new Claim(proposal.id(), leased.leasedUntil()));
             case ActionResult.Unsure _ when leased.tries() < config.tries() -> {
-                proposal.checkAgainAt(cappedAtExpiry(now.plus(backoffAfter(leased.tries())), proposal), now);
+                proposal.checkAgainAt(
+                        cappedAtExpiry(now.plus(backoffAfter(leased.tries())), proposal), now);
                 yield Optional.empty();
             }
             case ActionResult.Unsure(String detail) -> {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of a published proposal, for notification-service.
+ *
  * @param startedAt when voting began; null before that
  * @param endsAt when the vote ends, as it is planned now
  * @param concludedAt when the result was certified; null before that

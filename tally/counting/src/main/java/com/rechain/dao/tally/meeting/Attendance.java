@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 /**
  * The members who are present or represented. Desk, projector, result and minutes all use this
  * count.
+ *
  * @param inPerson includes proxy holders without a vote of their own, whom {@code present} does not
- * count
+ *     count
  * @param represented absent members whose proxy holder is present
  */
 public record Attendance(List<UUID> inPerson, List<UUID> represented, Present present) {

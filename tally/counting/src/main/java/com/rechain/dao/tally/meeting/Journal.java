@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * Records who was in a meeting, and who held whose proxy, at any instant.
+ *
  * @param lines in the order in which they were entered
  */
 public record Journal(List<JournalLine> lines) {

@@ -88,7 +88,8 @@ public record Basic() implements VotingSystem, SecretSystem {
     public Optional<EarlyEnd> endsEarly(
             Tally tally, int options, Rules rules, Eligibility eligible) {
         Measures current = Measures.ofBasic((OptionTally) tally, eligible);
-        return EarlyDecision.ofBasic(rules, current, decide(tally, options, rules, eligible).verdict());
+        return EarlyDecision.ofBasic(
+                rules, current, decide(tally, options, rules, eligible).verdict());
     }
 
     @Override

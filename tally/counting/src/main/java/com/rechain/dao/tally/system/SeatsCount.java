@@ -209,7 +209,8 @@ final class SeatsCount {
         safe.forEach(option -> elect(option, quota));
         tied = tieBreaker.sharing(equals, weight);
         tied.forEach(option -> scores.put(option, weight));
-        recordRound(shown, List.of(), Stream.concat(now.stream(), safe.stream()).toList(), null, "");
+        recordRound(
+                shown, List.of(), Stream.concat(now.stream(), safe.stream()).toList(), null, "");
     }
 
     private void assignBallot(TransferableBallot ballot, Rational part) {

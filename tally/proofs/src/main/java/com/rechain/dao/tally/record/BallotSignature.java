@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Represents a wallet's signature in a receipt.
+ *
  * @param hash the SHA-256 of the signature's bytes, in hexadecimal
  * @param block the block at which a contract accepted the signature; null if a key has signed
  */

@@ -36,6 +36,7 @@ final class Anchors {
     /**
      * Compares the archive with the user's own checkpoint. The archive has no proof for a later
      * checkpoint, or for one that it was not downloaded for; the log search compares those.
+     *
      * @return the checkpoint that the log search must compare
      */
     Optional<Checkpoint> checkOwnCheckpoint(boolean isDownloaded, boolean isSearched)

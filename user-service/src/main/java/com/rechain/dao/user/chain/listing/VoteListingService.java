@@ -61,7 +61,8 @@ class VoteListingService {
         if (reading != null && reading.isMismatched()) {
             return new EntriesOutcome.Mismatched();
         }
-        Instant minExpiry = Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_AFTER_LAST_REQUEST);
+        Instant minExpiry =
+                Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_AFTER_LAST_REQUEST);
         if (reading == null || !reading.isComplete()) {
             return new EntriesOutcome.Waiting(requestReading(rule, startsAt, reading, minExpiry));
         }

@@ -243,7 +243,9 @@ final class ReadingSteps {
         StepOutcome saved =
                 save(
                         Progress.begin(
-                                at.block(), Math.max(lastVerifiedBlock, firstBlock() - 1), at.rescans() + 1),
+                                at.block(),
+                                Math.max(lastVerifiedBlock, firstBlock() - 1),
+                                at.rescans() + 1),
                         _ -> 0);
         String detail =
                 "At block %d the balances add up to %s%s, but the supply is %s. The token changes balances without Transfer logs, or the nodes leave logs out, as many nodes of Polygon do for deposits from its bridge."

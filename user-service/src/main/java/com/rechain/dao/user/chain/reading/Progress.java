@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * The checkpoint from which any instance can resume a reading.
+ *
  * @param rescans how often the balances did not add up
  * @param readUntil the id of the last address whose balance is stored
  * @param holders the number of balances above 0 so far

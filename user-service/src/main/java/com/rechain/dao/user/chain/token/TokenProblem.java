@@ -44,7 +44,8 @@ public record TokenProblem(
                 ? Optional.of(
                         new TokenProblem(
                                 "supply-too-large",
-                                "The supply of the token has more than %d digits.".formatted(maxDigits)))
+                                "The supply of the token has more than %d digits."
+                                        .formatted(maxDigits)))
                 : Optional.empty();
     }
 

@@ -52,6 +52,7 @@ public class TokenService {
     /**
      * Returns the stored token. An unknown token is first looked up and stored, and its scan is
      * queued.
+     *
      * @param field the request field to name in errors
      */
     public Token track(Chain chain, Address contract, UUID accountId, String field) {

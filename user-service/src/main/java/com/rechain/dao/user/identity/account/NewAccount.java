@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data of a new account.
+ *
  * @param locale the language of the user's mails, as a BCP 47 tag
  */
 public record NewAccount(

@@ -40,6 +40,7 @@ public class WalletAccounts {
 
     /**
      * Throws if the caller has a wallet account, which must have no other sign-in method.
+     *
      * @throws ProblemException {@code wallet-only}
      */
     public static void refuseWalletCaller(Caller caller) {
@@ -55,6 +56,7 @@ public class WalletAccounts {
      * Finds, creates or reopens the wallet's account, and locks it until the transaction ends. The
      * result is active or suspended. A closed account is reopened because a wallet always has the
      * same id. The database throws if another transaction takes the id or the handle first.
+     *
      * @param locale the language of a new account
      */
     @Transactional(TxType.MANDATORY)

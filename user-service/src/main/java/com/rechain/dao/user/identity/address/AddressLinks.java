@@ -36,6 +36,7 @@ public class AddressLinks {
 
     /**
      * Redeems {@code link} and runs {@code change} in the same transaction.
+     *
      * @param isWanted whether the account, in its current state, may still get the address
      * @param change assigns the address, and performs the link's other effects
      */

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A user's contact details.
+ *
  * @param address the confirmed email address, or the shared one of a member without their own;
- * otherwise null
+ *     otherwise null
  */
 public record ContactView(
         UUID id,

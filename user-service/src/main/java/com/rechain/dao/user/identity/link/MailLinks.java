@@ -46,6 +46,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
 
     /**
      * Creates a link and requests its mail, in the current transaction.
+     *
      * @param values the values for the mail template, such as {@code handle}
      */
     @Transactional(TxType.MANDATORY)
@@ -74,6 +75,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     /**
      * Creates a link that is tied to an email address instead of an account, and requests its mail,
      * in the current transaction.
+     *
      * @param locale the language of the mail, as a BCP 47 tag; null if it is not known
      */
     @Transactional(TxType.MANDATORY)

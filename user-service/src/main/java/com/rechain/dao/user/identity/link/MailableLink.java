@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A link as notification-service puts it into a mail. Only open links are mailed.
+ *
  * @param path appended to the platform's public URL
  * @param code can be typed instead of opening the link; null except for sign-in links
  * @param invitee the invited person; null except for open invitation links

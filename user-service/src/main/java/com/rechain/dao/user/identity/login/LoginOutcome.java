@@ -12,6 +12,7 @@ public sealed interface LoginOutcome {
 
     /**
      * The password was right, but the account has a second factor.
+     *
      * @param next the response that asks the client for the second factor
      */
     record SecondFactorNeeded(Problem next) implements LoginOutcome {}

@@ -85,8 +85,9 @@ public class LoginService {
 
     /**
      * Signs in with handle and password to an account that has no email address.
+     *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
-     * does not count
+     *     does not count
      */
     public LoginOutcome login(Handle handle, String password, Client client) {
         // Attempts are counted by email address, so use a synthetic one that no account has.

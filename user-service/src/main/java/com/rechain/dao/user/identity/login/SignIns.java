@@ -52,8 +52,9 @@ public class SignIns {
     /**
      * Starts a session, unless the account was closed or suspended meanwhile. Joins the current
      * transaction, if there is one.
+     *
      * @param useProof consumes the user's one-time proof, and returns false if it was already used.
-     * It runs in the transaction that starts the session, so that one proof starts one session
+     *     It runs in the transaction that starts the session, so that one proof starts one session
      */
     public Optional<OpenedSession> complete(
             UUID accountId, Client client, BooleanSupplier useProof) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The event {@code mail.requested.v1}, which asks notification-service to send a mail.
+ *
  * @param linkId the link in the mail; null for a mail without one
  * @param kind selects the mail template
  * @param locale the language of the mail, as a BCP 47 tag; null if it is not known

@@ -33,6 +33,7 @@ public class Mails {
 
     /**
      * Requests a mail without a link.
+     *
      * @param values the template values, such as {@code handle}
      */
     @Transactional(TxType.MANDATORY)

@@ -24,6 +24,7 @@ public class AccountNotices {
 
     /**
      * Requests a mail to the account's owner, in the current transaction.
+     *
      * @param values template values in addition to the user's names
      */
     @Transactional(TxType.MANDATORY)

@@ -110,7 +110,8 @@ public class ProviderPageResource {
         return switch (signIns.finish(cookie.read(headers), code, state, client)) {
             case SignedIn(OpenedSession session, AccountView account) -> {
                 NewCookie device =
-                        devices.recordSignIn(account, client, headers, IdentityProvider.RETURN_PATH);
+                        devices.recordSignIn(
+                                account, client, headers, IdentityProvider.RETURN_PATH);
                 yield done(texts, responses.of(session, account, device, cookie.none()));
             }
             case Refused(Problem problem) ->

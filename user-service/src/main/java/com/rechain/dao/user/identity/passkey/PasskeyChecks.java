@@ -74,8 +74,9 @@ public class PasskeyChecks implements SignInMethod {
     /**
      * The passkey that has signed {@code challenge}; empty if it is unknown, or refused for any
      * other reason. Changes nothing.
+     *
      * @param alone whether the passkey is the only factor. Then the authenticator must have
-     * verified the user, for example by PIN or fingerprint
+     *     verified the user, for example by PIN or fingerprint
      */
     public Optional<VerifiedPasskey> verify(
             SignedChallenge signed, byte[] challenge, boolean alone) {

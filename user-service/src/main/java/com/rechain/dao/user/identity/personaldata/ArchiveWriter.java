@@ -46,8 +46,9 @@ class ArchiveWriter {
 
     /**
      * Writes the archive.
+     *
      * @throws IOException if a part cannot be read, or the caller has disconnected. The partial
-     * output is then not a valid ZIP file
+     *     output is then not a valid ZIP file
      */
     void write(AccountView account, String readme, OutputStream output) throws IOException {
         // Deliberately not closed on failure, because closing would complete the file.

@@ -44,6 +44,7 @@ public class PasswordResets {
      * Mails a link if an account has confirmed the email address. Otherwise does the same work, so
      * that the response time does not reveal whether the account exists. An unconfirmed address
      * gets no link, because it may belong to another person.
+     *
      * @return how long the client has to wait; empty if the request was accepted
      */
     public Optional<Duration> request(EmailAddress email, Client client) {

@@ -122,7 +122,8 @@ public class ResetPasswordAction implements LinkAction {
         }
         log.passwordReset(account.get().id());
         // Clear the throttle, so that the user can sign in with the new password at once.
-        EmailAddress.parse(account.get().email()).ifPresent(who -> throttle.clearFailures(who, client));
+        EmailAddress.parse(account.get().email())
+                .ifPresent(who -> throttle.clearFailures(who, client));
         return new Done();
     }
 

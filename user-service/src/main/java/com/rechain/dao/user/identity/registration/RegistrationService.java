@@ -40,6 +40,7 @@ public class RegistrationService {
     /**
      * Creates an account. Unique keys settle concurrent requests for the same handle or email
      * address. An address that other accounts hold unconfirmed does not prevent a registration.
+     *
      * @param password null if the user has another sign-in method
      */
     public RegistrationOutcome register(NewAccount wanted, @Nullable PasswordHash password) {

@@ -78,7 +78,8 @@ public class FactorChanges implements AccountClosingStep {
      * @return the recovery codes to show; empty if the account still has some
      */
     @Transactional(TxType.MANDATORY)
-    public List<String> completeAddition(UUID accountId, MailNotice notice, NewRecoveryCodes codes) {
+    public List<String> completeAddition(
+            UUID accountId, MailNotice notice, NewRecoveryCodes codes) {
         logAndNotify(accountId, notice);
         if (codes.codes().isEmpty() || rows.of(accountId).recoveryCodesLeft() > 0) {
             return List.of();

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 /**
  * A recovery code: its number from 0 to 9, and nine random characters. People copy it from paper,
  * so the letters o, i and l are read as the digits 0 and 1.
+ *
  * @param text ten characters without a hyphen
  */
 record RecoveryCode(String text) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what to do with a refresh token that a client sends, as a pure function of the token's
  * state.
+ *
  * <p>A token can be used once. A second use means that two clients have it and one may have stolen
  * it, so the session ends. The exception is a grace period for the same client, because clients
  * retry after lost responses, possibly several times, or refresh from two tabs. Within it, the
@@ -28,6 +29,7 @@ sealed interface RefreshDecision {
 
     /**
      * The stored state of a refresh token that a client has sent.
+     *
      * @param rotatedAt when it was rotated; null if it was not
      * @param open whether its session has neither expired nor been revoked
      * @param revoked whether its session was revoked

@@ -194,7 +194,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     public void transfer(UUID from, UUID to) {
         for (Session old : sessions.openOf(from, clock.instant())) {
             sessions.lock(old.id())
-                    .ifPresent(locked -> sessions.replaceWith(locked, locked.copyFor(Ids.next(), to)));
+                    .ifPresent(
+                            locked -> sessions.replaceWith(locked, locked.copyFor(Ids.next(), to)));
         }
     }
 

@@ -44,6 +44,7 @@ public class AccessTokens {
 
     /**
      * Issues a signed access token for a user's session.
+     *
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
     public String issue(UUID userId, String handle, UUID sessionId) {
@@ -53,6 +54,7 @@ public class AccessTokens {
     /**
      * Issues an access token for a program. It has a scope and a different audience, so a verifier
      * that does not know scopes refuses it instead of treating it as the user's token.
+     *
      * @param programTokenId used as the session id, so that revoking it ends the access
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */
@@ -66,6 +68,7 @@ public class AccessTokens {
     /**
      * Issues an access token that is limited to {@code grant}. As with programs, a verifier that
      * does not know its scope refuses it.
+     *
      * @param linkId used as the session id, so that revoking the link ends the access
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */

@@ -77,6 +77,7 @@ public class SigningKeys implements VerificationKeys {
     /**
      * Rotates now: the new key is published at once, and signs as soon as every verifier has had
      * time to fetch it.
+     *
      * @return the id of the new key
      */
     public String rotate() {
@@ -93,6 +94,7 @@ public class SigningKeys implements VerificationKeys {
     /**
      * Revokes all keys and signs with a new one from now on. All access tokens become invalid;
      * sessions continue.
+     *
      * @return the id of the new key
      */
     public String replaceCompromised() {

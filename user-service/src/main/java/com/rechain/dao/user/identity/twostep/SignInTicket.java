@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Proof that a client has sent the right password for an account.
+ *
  * @param token works once, and for this account and password only
  */
 @SuppressWarnings("ArrayRecordComponent") // read-only by agreement

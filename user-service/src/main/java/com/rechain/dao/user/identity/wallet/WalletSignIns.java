@@ -86,7 +86,9 @@ class WalletSignIns {
         // Try key recovery first, because a key's address may have code too (EIP-7702).
         boolean isContract = !KeyRecovery.isSignedBy(challenge.address(), hash, signature);
         Optional<Problem> refusal =
-                isContract ? verifyWithContract(challenge, hash, signature, client) : Optional.empty();
+                isContract
+                        ? verifyWithContract(challenge, hash, signature, client)
+                        : Optional.empty();
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A filter for accounts. All conditions must hold; null ones are ignored.
+ *
  * @param handle the whole handle, case-insensitive
  * @param email the whole email address, in any spelling
  * @param wallet a wallet address on any chain, case-insensitive

@@ -50,8 +50,9 @@ public class Suspensions {
 
     /**
      * Suspends an account. The user is signed out everywhere and cannot sign in.
+     *
      * @param operatorId the acting operator; null for an internal request, which may also suspend
-     * operators
+     *     operators
      */
     @Transactional
     SuspensionOutcome suspend(@Nullable UUID operatorId, UUID accountId, String reason) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A filter for the audit log. All conditions must hold; null ones are ignored.
+ *
  * @param from the earliest time, inclusive
  * @param until the latest time, exclusive
  */

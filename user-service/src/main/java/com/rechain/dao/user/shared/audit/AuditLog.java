@@ -58,6 +58,7 @@ public class AuditLog {
 
     /**
      * Adds an entry in the current transaction.
+     *
      * @param actorId null for an internal request
      */
     @Transactional(TxType.MANDATORY)
@@ -68,6 +69,7 @@ public class AuditLog {
 
     /**
      * Adds an entry in the current transaction.
+     *
      * @param actorId null for an internal request
      * @param details what was changed, in a few short words; nothing secret
      */

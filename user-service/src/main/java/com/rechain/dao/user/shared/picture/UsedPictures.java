@@ -29,6 +29,7 @@ public class UsedPictures {
     /**
      * Replaces the set of pictures that an account or a space uses, in the transaction that changes
      * its fields.
+     *
      * @param keys the picture keys; null entries are ignored
      */
     @Transactional(TxType.MANDATORY)

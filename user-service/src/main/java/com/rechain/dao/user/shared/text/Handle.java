@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * A user's short unique name. It is case-folded, so that two handles cannot differ only in case.
+ *
  * @param text 3 to 32 of the characters {@code a-z 0-9 _ -}
  */
 public record Handle(String text) {

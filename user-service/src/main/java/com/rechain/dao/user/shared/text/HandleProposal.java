@@ -20,6 +20,7 @@ public final class HandleProposal {
     /**
      * Candidate handles in order of preference: the first usable entry of {@code names}, then the
      * same with numeric suffixes.
+     *
      * @param number the suffix of the last candidate, which makes it unlikely to be taken
      */
     public static List<Handle> of(Stream<@Nullable String> names, int number) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A substring search in names, which ignores case and accents.
+ *
  * @param part the search text; not empty
  */
 public record NameSearch(String part) {
@@ -25,6 +26,7 @@ public record NameSearch(String part) {
 
     /**
      * Parses the query parameter {@code q}; null if it is absent or blank.
+     *
      * @throws ProblemException {@code malformed-request} if it is too long
      */
     public static @Nullable NameSearch of(@Nullable String q) {

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The client that sent a request.
+ *
  * @param address the IP address that the gateway saw, or the peer's if there is no gateway
  * @param userAgent the shortened {@code User-Agent} header; empty if there is none
  */

@@ -67,6 +67,7 @@ public class MeetingGuard {
     /**
      * Throws {@code state-conflict} before the notice, once the meeting is finished or called off,
      * and in a rehearsal.
+     *
      * @param refusal the start of the error message for a rehearsal
      */
     public static Meeting requireUnderWay(Meeting meeting, String refusal) {

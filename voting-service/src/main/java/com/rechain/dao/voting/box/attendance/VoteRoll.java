@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The electorate of a meeting's vote, and its voters so far.
+ *
  * @param own the own weight of each voter with an account
  * @param flows all flows of delegated weight, as they were frozen
  * @param voted the voters who have a ballot

@@ -4,6 +4,7 @@ import java.util.UUID;
 
 /**
  * A request with an idempotency key.
+ *
  * @param requestHash the SHA-256 of the request's content, in hexadecimal
  */
 public record KeyedRequest(UUID proposalId, UUID voterId, String key, String requestHash) {

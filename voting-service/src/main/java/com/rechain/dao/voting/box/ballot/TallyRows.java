@@ -90,7 +90,11 @@ public final class TallyRows {
         UUID after = Ids.BEFORE_ALL;
         while (!after.equals(Ids.AFTER_ALL)) {
             UUID last = endOfPart(connection, box.proposalId(), after, part).orElse(Ids.AFTER_ALL);
-            add(tally, connection, Sql.of(sql).with(box.proposalId(), after, last), box::parseChoice);
+            add(
+                    tally,
+                    connection,
+                    Sql.of(sql).with(box.proposalId(), after, last),
+                    box::parseChoice);
             after = last;
         }
         return tally;

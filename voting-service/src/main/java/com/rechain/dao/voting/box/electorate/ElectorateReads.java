@@ -63,6 +63,7 @@ public class ElectorateReads {
 
     /**
      * The voter's weight and delegations, read through {@code connection}.
+     *
      * @param delegated whether any voter in the electorate has delegated weight
      */
     public static VoterView explain(

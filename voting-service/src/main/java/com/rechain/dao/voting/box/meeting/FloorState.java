@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A meeting with its journal.
+ *
  * @param subjectId the item or amendment that the chair called last
  * @param desk the journal, with the current attendance and proxies
  */

@@ -47,8 +47,8 @@ class MeetingEventHandler implements EventHandler {
         MeetingEvent change = payloads.read(event, MeetingEvent.class);
         UUID meetingId = change.meetingId();
         if (!copies.has(meetingId, change.version()) && !copies.tryFetch(meetingId)) {
-            primary.call(
-                    connection -> MeetingRows.setAnnouncedVersion(connection, meetingId, change.version()));
+            primary.call(connection ->
+                    MeetingRows.setAnnouncedVersion(connection, meetingId, change.version()));
         }
     }
 }

@@ -67,7 +67,8 @@ final class MeetingRows {
                 .update(connection);
     }
 
-    static int setAnnouncedVersion(Connection connection, UUID meetingId, long version) throws SQLException {
+    static int setAnnouncedVersion(Connection connection, UUID meetingId, long version)
+            throws SQLException {
         return Sql.of(ANNOUNCE).with(version, meetingId).update(connection);
     }
 

@@ -36,6 +36,7 @@ public final class NoticeEntries {
     /**
      * The initial entries of a copied meeting: the proxies in force in the original that are still
      * valid. If the proxy limit is lower now, a holder keeps the earliest ones.
+     *
      * @param members the givers and holders who are still in the register, by id
      */
     public static List<JournalEntry> carriedOver(

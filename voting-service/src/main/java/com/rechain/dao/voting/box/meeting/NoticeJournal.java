@@ -65,6 +65,7 @@ class NoticeJournal {
 
     /**
      * Appends the inherited proxies of a new meeting, or undoes check-ins after a postponement.
+     *
      * @param stored the locked row as it was before this version of the meeting
      */
     void update(

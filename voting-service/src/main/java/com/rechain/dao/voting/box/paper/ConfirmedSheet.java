@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A paper sheet as recorded in the public log. Counting reads only this, so paper ballots cannot
  * count without being logged.
+ *
  * @param cast the number and weight of the sheet's ballots
  */
 public record ConfirmedSheet(JsonNode fields, @Nullable Urn urn, Count cast) {

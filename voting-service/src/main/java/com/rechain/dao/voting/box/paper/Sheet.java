@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a sheet of paper ballots, without its rows.
+ *
  * @param version counts the edits
  * @param waivedBy the officer who decided, or proposed, to count without paper
  * @param enteredBy the officer who last edited the sheet or handed it over

@@ -76,6 +76,7 @@ public final class SheetRows {
     /**
      * Sets whether an open vote will be counted without paper. One officer alone cannot waive a
      * sheet that has had rows.
+     *
      * @param by the waiving officer; null to expect paper ballots after all
      */
     public static void waive(Connection connection, UUID proposalId, @Nullable UUID by)

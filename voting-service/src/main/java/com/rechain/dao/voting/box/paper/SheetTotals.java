@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The totals of a sheet, and the previous totals if another officer had entered them.
+ *
  * @param urn null for a sheet with a choice for each voter
  * @param by the officer who last changed the totals
  */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The paper ballots that were left out of a count, for the public log.
+ *
  * @param removedRows the voters who had a row on the sheet but are not on a confirmed one
  * @param waivedBy the officers who decided to count without paper, starting with the one who asked
  */

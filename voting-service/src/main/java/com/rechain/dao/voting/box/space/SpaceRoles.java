@@ -21,9 +21,11 @@ public class SpaceRoles {
 
     /**
      * The error to return; empty if the user has this role or a higher one.
+     *
      * @param forbidden the error detail for a member with a lower role
      */
-    public Optional<Problem> checkRole(UUID spaceId, UUID userId, SpaceRole minRole, String forbidden) {
+    public Optional<Problem> checkRole(
+            UUID spaceId, UUID userId, SpaceRole minRole, String forbidden) {
         return switch (users.membership(spaceId, userId)) {
             case Membership.Member(SpaceRole role) ->
                     role.isAtLeast(minRole)

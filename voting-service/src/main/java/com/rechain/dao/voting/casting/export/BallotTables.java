@@ -87,6 +87,7 @@ public class BallotTables {
 
     /**
      * The ballots of {@code box}, each as it is when its page is read.
+     *
      * @param withNames whether to add a last column with the voters' current names
      */
     TableContent of(Box box, boolean withNames) {

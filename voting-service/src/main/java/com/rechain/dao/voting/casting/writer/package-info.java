@@ -1,7 +1,7 @@
 /**
  * Stores ballots. A voter gets a receipt only after the ballot is committed. One commit for each
- * ballot would be too slow, so many ballots share a transaction: a <i>batch</i>. Here is the path of
- * a ballot from the request to the receipt:
+ * ballot would be too slow, so many ballots share a transaction: a <i>batch</i>. Here is the path
+ * of a ballot from the request to the receipt:
  *
  * <ol>
  *   <li><b>Check.</b> {@link com.rechain.dao.voting.casting.BallotService} checks the choice by the
@@ -35,10 +35,10 @@
  * </ol>
  *
  * <p>If the transaction fails, {@link com.rechain.dao.voting.casting.writer.queue.BatchWriter}
- * retries, and then splits the batch until the failing ballot is isolated. If the
- * database is not available, all ballots in the queue get a 503. If the connection is lost during
- * the commit, the writer looks up whether the ballots were stored. If it cannot find out before the
- * deadline, the voter is asked to send the same ballot again, which counts only once.
+ * retries, and then splits the batch until the failing ballot is isolated. If the database is not
+ * available, all ballots in the queue get a 503. If the connection is lost during the commit, the
+ * writer looks up whether the ballots were stored. If it cannot find out before the deadline, the
+ * voter is asked to send the same ballot again, which counts only once.
  *
  * <p>The packages depend on each other in one direction only: {@code queue}, {@code sql}, {@code
  * decision}. The reasons for this design are in docs/adr/0012-vote-path.md.

@@ -156,7 +156,8 @@ public final class ArchiveZip {
         forEachLine(beforeAll, ArchiveRows.PAGE, pages, reader);
     }
 
-    private <K> void forEachLine(K beforeAll, int pageSize, Pages<K> pages, Consumer<Line<K>> reader) {
+    private <K> void forEachLine(
+            K beforeAll, int pageSize, Pages<K> pages, Consumer<Line<K>> reader) {
         List<Line<K>> page = List.of();
         do {
             K after = page.isEmpty() ? beforeAll : page.getLast().key();

@@ -61,6 +61,7 @@ public class VoteArchives {
 
     /**
      * The checkpoint that an archive's proofs lead to.
+     *
      * @param since the size of a checkpoint that the caller has seen, or 0
      * @param fresh a time on the primary's clock; reads this fresh include all of the checkpoint
      */
@@ -112,7 +113,8 @@ public class VoteArchives {
         long needed =
                 last.entrySet().stream()
                         .mapToLong(one ->
-                                primaryFirst.read(
+                                primaryFirst
+                                        .read(
                                                 0,
                                                 connection ->
                                                         sizeWith(

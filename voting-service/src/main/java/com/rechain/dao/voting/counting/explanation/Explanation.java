@@ -13,6 +13,7 @@ public final class Explanation {
 
     /**
      * The steps in their order.
+     *
      * @param result a certified document
      * @param grounds the reasons why options did not win
      * @param empty the seats that stay empty, with their causes

@@ -49,6 +49,7 @@ class VoteFiles {
 
     /**
      * Writes the file. Throws, leaving it incomplete, if the ballots do not add up to the result.
+     *
      * @param fresh a time on the primary's clock at which the result was already certified
      */
     void write(Box box, StoredResult stored, long fresh, Writer out) throws IOException {

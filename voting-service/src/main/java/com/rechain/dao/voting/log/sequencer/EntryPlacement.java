@@ -16,6 +16,7 @@ final class EntryPlacement {
 
     /**
      * Commits the entries that have no position yet.
+     *
      * @param signed the number of entries that the last checkpoint covers
      * @return the committed entries from that position on; empty if another sequencer won the race
      */

@@ -25,8 +25,9 @@ public final class LogEntryRows {
 
     /**
      * Stores entries from position {@code first} on, atomically.
+     *
      * @throws SQLException with a duplicate key if a position is taken or an entry is already
-     * logged
+     *     logged
      */
     public static void add(Connection connection, long first, List<LogEntry> entries)
             throws SQLException {

@@ -39,6 +39,7 @@ public class LogPlacement {
     /**
      * Waits up to three seconds until the stored records of these kinds have positions in the log.
      * Returns true if they do, or if there is only one shard.
+     *
      * @param wakeSequencer runs once before waiting
      */
     public boolean awaitPlaces(UUID id, List<VoteRecord.Kind> kinds, Runnable wakeSequencer) {

@@ -48,6 +48,7 @@ final class WitnessClient {
 
     /**
      * Parses the configuration of a witness.
+     *
      * @param setting a verifier key, a space and a URL
      * @throws IllegalArgumentException if it has another form
      */

@@ -84,7 +84,9 @@ public class FloorAccess {
 
     public FloorState requireChairOrAdmin(UUID meetingId) {
         boolean isAdmin =
-                role(requireMember(meetingId), userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
+                role(requireMember(meetingId), userId())
+                        .filter(SpaceRole::isOwnerOrAdmin)
+                        .isPresent();
         return requireOffice(
                 meetingId,
                 (officers, user) -> isAdmin || officers.chairId().equals(user),

@@ -46,6 +46,7 @@ class BoxOpener {
 
     /**
      * Opens a vote.
+     *
      * @param meeting the stored meeting, which must already contain this vote
      */
     void open(Meeting meeting, ProposalPublished published) {

@@ -106,7 +106,9 @@ public class ChairResource {
     @Problems("space-closed")
     public Response open(@PathParam("id") UUID meetingId, @NotNull @Valid OpenVoteRequest request) {
         chair.open(
-                request.heldAt() == null ? access.requireChair(meetingId) : access.requireOfficer(meetingId),
+                request.heldAt() == null
+                        ? access.requireChair(meetingId)
+                        : access.requireOfficer(meetingId),
                 access.userId(),
                 request);
         return FloorResponses.of(reads.view(meetingId));

@@ -121,6 +121,7 @@ class VoteEnds {
 
     /**
      * Moves the end under the box's lock.
+     *
      * @param newEnd computes the new end from the current end and the current time
      */
     private VoteEnd move(Box box, UUID by, boolean paperFollows, BinaryOperator<Instant> newEnd) {

@@ -95,7 +95,8 @@ public class DeskResource {
     @Problems("journal-full")
     public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
         return FloorResponses.of(
-                views.desk(journal.enter(access.requireOfficer(meetingId), access.userId(), request)));
+                views.desk(
+                        journal.enter(access.requireOfficer(meetingId), access.userId(), request)));
     }
 
     @POST

@@ -78,6 +78,7 @@ public record FloorProgress(FloorState floor, Map<UUID, BoxStatus> statuses, Ins
 
     /**
      * The states of all votes.
+     *
      * @param current the current vote, whose ballot count is newer than the meeting's copy
      */
     List<FloorVoteState> states(@Nullable FloorVote current) {

@@ -54,6 +54,7 @@ class MinutesLifecycle {
 
     /**
      * Reports outstanding results and finishes the minutes.
+     *
      * @throws ProblemException if proposal-service refuses
      */
     FloorState finish(FloorState floor, UUID officer) {

@@ -40,6 +40,7 @@ final class NamedBallotRows {
 
     /**
      * A ballot cast in a member's name.
+     *
      * @param choice in words; set only for a paper ballot, whose entry the voter has never seen
      */
     record NamedBallot(

@@ -86,6 +86,7 @@ public class Registers {
 
     /**
      * Like {@link #members}, but all ids must be members.
+     *
      * @throws ProblemException {@code malformed-request} about {@code field} if one is not
      */
     public Map<UUID, ElectorateApi.RegisterEntry> require(

@@ -53,7 +53,8 @@ public class PaperLetterResource {
             description = "For officers and admins.")
     @APIResponseSchema(value = PaperLetter.class, responseDescription = "The letter")
     public Response letter(@PathParam("id") UUID meetingId, @PathParam("memberId") UUID memberId) {
-        return runAndRespond(access.requireOfficerOrAdmin(meetingId).meeting(), memberId, Optional::empty);
+        return runAndRespond(
+                access.requireOfficerOrAdmin(meetingId).meeting(), memberId, Optional::empty);
     }
 
     @PUT
@@ -74,7 +75,8 @@ public class PaperLetterResource {
                 meeting, memberId, () -> letters.save(meeting, memberId, access.userId(), request));
     }
 
-    private Response runAndRespond(Meeting meeting, UUID memberId, Supplier<Optional<Problem>> step) {
+    private Response runAndRespond(
+            Meeting meeting, UUID memberId, Supplier<Optional<Problem>> step) {
         return SheetRefusals.when(
                         meeting.details().form() != MeetingForm.POSTAL
                                 || !meeting.details().paper(),

@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a sheet of paper ballots. Pure: it does not read the database.
+ *
  * @param own the own weights of the electorate
  * @param voted the voters with a ballot of their own
  * @param admitted the voters whose paper ballot can count: those checked in, or all in a postal
- * vote
+ *     vote
  */
 record SheetCheck(
         Box box,
@@ -81,7 +82,8 @@ record SheetCheck(
         Set<UUID> seen = new HashSet<>();
         for (int i = 0; i < lines.size(); i++) {
             Sheet.Line line = lines.get(i);
-            voterError("rows[" + i + "].voterId", line.voterId(), seen, isUrn).ifPresent(errors::add);
+            voterError("rows[" + i + "].voterId", line.voterId(), seen, isUrn)
+                    .ifPresent(errors::add);
             choiceError("rows[" + i + "].choice", line, isUrn).ifPresent(errors::add);
         }
         return errors.isEmpty() && urn != null ? totalsErrors(urn, lines) : errors;

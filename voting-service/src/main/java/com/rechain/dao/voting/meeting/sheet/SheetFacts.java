@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored sheet, with the data that it is checked against.
+ *
  * @param confirmedBy null until the sheet is confirmed
  */
 record SheetFacts(
@@ -62,7 +63,9 @@ record SheetFacts(
                         roll.own(),
                         roll.flows(),
                         voted,
-                        isPostal ? roll.own().keySet() : VoteRoll.checkedInDuring(box, status, journal)));
+                        isPostal
+                                ? roll.own().keySet()
+                                : VoteRoll.checkedInDuring(box, status, journal)));
     }
 
     /** The error if the sheet cannot be handed over or confirmed as it is. */

@@ -47,6 +47,7 @@ import org.jboss.logging.Logger;
 /**
  * Hands sheets over, and confirms or waives them. Each step locks the box, is idempotent, and
  * returns an error if it is refused.
+ *
  * <p>One officer alone can waive only a sheet that never had a row. Any other sheet must be
  * emptied, handed over and confirmed.
  */

@@ -29,6 +29,7 @@ class FloorEvents {
 
     /**
      * A snapshot of a meeting with its counts.
+     *
      * @param id a hash of the content, ignoring the server time
      */
     record Reading(FloorProgress progress, FloorView view, String id, long number) {}

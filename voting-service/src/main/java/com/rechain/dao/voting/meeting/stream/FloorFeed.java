@@ -69,19 +69,23 @@ final class FloorFeed {
 
     /**
      * Waits at most half a second for a change, and sends it if it is due.
-     * @param receivesAllChanges whether this instance receives every change notification; if not, it polls
+     *
+     * @param receivesAllChanges whether this instance receives every change notification; if not,
+     *     it polls
      */
     void follow(boolean receivesAllChanges) throws InterruptedException {
         FloorProgress shown = newest().progress();
         long due = Math.min(pace.untilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
         long poll = FloorPace.POLL.toNanos();
         boolean mayHaveChanged =
-                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS) || !receivesAllChanges;
+                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS)
+                        || !receivesAllChanges;
         if (mayHaveChanged || due <= poll) {
             mayHaveChanged |= announced.drainPermits() > 0;
             FloorProgress progress = readProgress();
             pace.setOpening(System.nanoTime(), progress.isOpening());
-            if (pace.tryStartUpdate(System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
+            if (pace.tryStartUpdate(
+                    System.nanoTime(), progress.hasMovedSince(shown), mayHaveChanged)) {
                 send(progress);
             }
             Thread.sleep(MIN_READ_INTERVAL);

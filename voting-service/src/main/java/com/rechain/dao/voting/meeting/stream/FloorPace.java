@@ -24,6 +24,7 @@ final class FloorPace {
 
     /**
      * Whether to read the counts and send an event now. If so, restarts the pause.
+     *
      * @param mayHaveChanged whether a change was announced, or may have been missed
      */
     boolean tryStartUpdate(long now, boolean hasMoved, boolean mayHaveChanged) {

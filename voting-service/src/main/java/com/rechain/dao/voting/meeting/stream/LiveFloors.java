@@ -95,6 +95,7 @@ class LiveFloors {
 
     /**
      * Gets or starts the feed of a meeting.
+     *
      * @param use runs atomically, so the feed cannot be removed meanwhile
      */
     private FloorFeed feed(UUID meetingId, Consumer<FloorFeed> use) {

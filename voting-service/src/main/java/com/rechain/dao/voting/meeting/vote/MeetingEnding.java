@@ -89,6 +89,7 @@ public class MeetingEnding implements VoteEnding {
 
     /**
      * Logs the attendance, and moves the box to TALLYING. The transaction must hold its lock.
+     *
      * @param journal the journal against which the sheet was checked
      */
     public boolean makeFinal(

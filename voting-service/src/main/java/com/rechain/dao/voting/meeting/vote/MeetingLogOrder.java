@@ -69,6 +69,7 @@ public class MeetingLogOrder implements PublicationOrder {
 
     /**
      * Waits until the records that must precede a vote are in the log.
+     *
      * @param meeting the stored copy of the meeting
      */
     public void beforePublishing(Meeting meeting, UUID voteId) {

@@ -28,7 +28,9 @@ final class RegisterHash {
     private final UnaryOperator<String> keyedHash;
     private final List<String> lines = new ArrayList<>();
 
-    /** @param accepted the invitations accepted since the meeting's notice */
+    /**
+     * @param accepted the invitations accepted since the meeting's notice
+     */
     RegisterHash(UUID meetingId, List<Acceptance> accepted, UnaryOperator<String> keyedHash) {
         this.meetingId = meetingId;
         this.keyedHash = keyedHash;

@@ -22,6 +22,7 @@ import java.util.UUID;
 /**
  * Reads a person's open votes and newest ballots for the start page, in one statement. The open
  * votes are sorted here rather than in SQL.
+ *
  * @param open the votes without a ballot, by their end; incomplete if {@link #isTruncated}
  * @param cast the newest ballots, one more than the page size
  */

@@ -43,6 +43,7 @@ public class EventDelivery {
 
     /**
      * Delivers an event, and returns once it is queued for all viewers.
+     *
      * @throws RuntimeException if some viewers could not be checked; delivering again is safe
      */
     void deliver(VoteFeed feed, StreamEvent event) {

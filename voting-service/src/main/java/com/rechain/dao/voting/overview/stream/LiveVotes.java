@@ -208,7 +208,8 @@ public class LiveVotes {
     private static void disconnect(StreamSubscriber viewer) {
         viewer.end(
                 Duration.ofMillis(
-                        ThreadLocalRandom.current().nextLong(MIN_RECONNECT_MILLIS, MAX_RECONNECT_MILLIS)));
+                        ThreadLocalRandom.current()
+                                .nextLong(MIN_RECONNECT_MILLIS, MAX_RECONNECT_MILLIS)));
     }
 
     private void every(long millis, Runnable work) {

@@ -25,7 +25,9 @@ final class StreamLimits {
         /** The IP address or IPv6 network of an anonymous caller. */
         record Network(String address) implements Holder {}
 
-        /** @param address the caller's IP address; all invalid addresses share one limit */
+        /**
+         * @param address the caller's IP address; all invalid addresses share one limit
+         */
         static Holder of(Optional<Caller> caller, String address) {
             return caller.<Holder>map(known -> new Account(known.userId().toString()))
                     .orElseGet(() -> new Network(Networks.of(address)));

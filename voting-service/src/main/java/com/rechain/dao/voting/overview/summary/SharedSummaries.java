@@ -62,6 +62,7 @@ public class SharedSummaries {
 
     /**
      * A summary for a reader without a ballot.
+     *
      * @param asOf the time up to which it includes all ballots, in microseconds
      */
     record Summarized(Box box, VoteSummary summary, long asOf, Instant steadyUntil) {}

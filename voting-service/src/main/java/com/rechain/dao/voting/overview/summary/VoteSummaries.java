@@ -25,6 +25,7 @@ public class VoteSummaries {
 
     /**
      * The summaries, and the spaces of their votes.
+     *
      * @param steadyUntil the time until which only an announced change can outdate them
      */
     record Found(List<VoteSummary> items, List<UUID> spaceIds, Instant steadyUntil) {}
@@ -40,6 +41,7 @@ public class VoteSummaries {
     /**
      * The summaries in the order of {@code ids}, without the votes that are unknown or that the
      * user may not see.
+     *
      * @param withBallots whether to mark the votes in which the user has a ballot
      */
     Found find(List<UUID> ids, Optional<UUID> userId, boolean withBallots) {

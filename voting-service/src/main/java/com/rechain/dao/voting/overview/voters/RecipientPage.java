@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page of people to notify about a vote: the accounts and invitees in one range of ids.
+ *
  * @param next the value of {@code after} for the next page; null on the last page
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)

@@ -51,6 +51,7 @@ class Credentials {
 
     /**
      * The texts with which a voter's device verifies the key of an election.
+     *
      * @param record the vote's log record SECRET_SETUP
      * @param published its log record PUBLISHED
      */

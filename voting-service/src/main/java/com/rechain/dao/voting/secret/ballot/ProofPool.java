@@ -48,7 +48,9 @@ class ProofPool {
     }
 
     /**
-     * Reserves a slot; returns false if none is free. Release it with {@link #release}. Never blocks.
+     * Reserves a slot; returns false if none is free. Release it with {@link #release}. Never
+     * blocks.
+     *
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */
     boolean tryReserve(UUID voterId, int answers, boolean isLastChance) {

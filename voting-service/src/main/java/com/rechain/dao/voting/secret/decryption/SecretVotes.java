@@ -68,7 +68,8 @@ class SecretVotes {
     /**
      * Checks and stores a trustee's partial decryption. Empty if it is stored or no longer needed.
      */
-    Optional<Problem> submitDecryption(Found vote, TrusteeGroup.Trustee trustee, String decryption) {
+    Optional<Problem> submitDecryption(
+            Found vote, TrusteeGroup.Trustee trustee, String decryption) {
         String tally = vote.stored.tally();
         if (tally == null || vote.view.step() == SecretVoteView.Step.CANCELED) {
             return Optional.of(

@@ -16,6 +16,7 @@ public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
 
     /**
      * Derives a voter's credential.
+     *
      * @param voterId the id in the frozen electorate
      */
     public Credential credential(UUID voterId) {

@@ -52,6 +52,7 @@ public class KeySeal {
 
     /**
      * Decrypts stored keys.
+     *
      * @throws IllegalStateException if none of the configured secrets fits
      */
     public ElectionKeys open(UUID proposalId, byte[] stored) {

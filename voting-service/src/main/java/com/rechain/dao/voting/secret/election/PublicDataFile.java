@@ -36,6 +36,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
 
     /**
      * The encrypted totals.
+     *
      * @param hash covers the totals and all ballots
      */
     public record Added(String tally, String hash) {}

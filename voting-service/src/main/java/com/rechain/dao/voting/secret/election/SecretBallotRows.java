@@ -59,6 +59,7 @@ public final class SecretBallotRows {
 
     /**
      * A page of the ballots that count.
+     *
      * @param length the number of characters to read of each
      */
     static List<Counted> counted(Connection connection, UUID proposalId, UUID after, int length)

@@ -142,6 +142,7 @@ public final class SecretElectionRows {
 
     /**
      * Stores the totals, deletes the keys and unschedules the vote.
+     *
      * @param totals null for a vote that is never decrypted
      */
     public static int end(Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group of trustees who share the key of a space's secret votes.
+ *
  * @param threshold how many of them are needed to decrypt a result
  */
 public record TrusteeGroup(
@@ -42,6 +43,7 @@ public record TrusteeGroup(
 
     /**
      * A member of a trustee group.
+     *
      * @param seat the position in the group, from 1
      * @param sent the trustee's messages so far, one per round
      */
@@ -82,6 +84,7 @@ public record TrusteeGroup(
 
     /**
      * Validates a message.
+     *
      * @throws BrokenException if it is not valid for this trustee and round
      */
     void check(Trustee sender, Round round, String message) {

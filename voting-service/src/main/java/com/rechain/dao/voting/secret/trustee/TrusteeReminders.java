@@ -85,7 +85,9 @@ public class TrusteeReminders {
         int seat = group.trustee(event.userIds().getFirst()).orElseThrow().seat();
         Instant now = clock.instant();
         if (!primary.call(
-                connection -> TrusteeRows.markReminded(connection, group, seat, now, now.minus(MIN_INTERVAL)))) {
+                connection ->
+                        TrusteeRows.markReminded(
+                                connection, group, seat, now, now.minus(MIN_INTERVAL)))) {
             return conflict("This trustee was reminded in the last ten minutes.");
         }
         return primary.transact(_ -> {

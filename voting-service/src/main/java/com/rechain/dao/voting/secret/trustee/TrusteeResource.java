@@ -186,7 +186,8 @@ public class TrusteeResource {
                 by -> reminders.remindOfCeremony(spaceId, groupId, by, request.userId()));
     }
 
-    private Response runWithRole(SpaceRole minRole, UUID spaceId, Function<UUID, Optional<Problem>> change) {
+    private Response runWithRole(
+            SpaceRole minRole, UUID spaceId, Function<UUID, Optional<Problem>> change) {
         UUID userId = caller.require().userId();
         Optional<Problem> refusal =
                 roles.checkRole(

@@ -96,7 +96,8 @@ class TrusteeService {
             }
             Optional<Problem> refusal = refusal(group, sender, round, message);
             if (refusal.isEmpty()) {
-                TrusteeRows.storeMessage(connection, group, sender.seat(), round, message, clock.instant());
+                TrusteeRows.storeMessage(
+                        connection, group, sender.seat(), round, message, clock.instant());
                 advance(
                         connection,
                         TrusteeRows.find(connection, spaceId, groupId).orElseThrow(),

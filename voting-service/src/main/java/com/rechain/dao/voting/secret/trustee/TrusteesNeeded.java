@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The payload of trustees.needed.v1.
+ *
  * @param proposalId the vote to decrypt; null during a key ceremony
  */
 public record TrusteesNeeded(

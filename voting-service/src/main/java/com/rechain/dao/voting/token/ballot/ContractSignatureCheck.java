@@ -111,7 +111,8 @@ class ContractSignatureCheck {
     private Optional<CastOutcome> repeat(SubmittedBallot cast, WalletSignature claimed) {
         return ballots.mine(cast.box(), cast.voterId())
                 .filter(stored ->
-                        stored.revision() == claimed.revision() && stored.current().hasSameContentAs(cast))
+                        stored.revision() == claimed.revision()
+                                && stored.current().hasSameContentAs(cast))
                 .map(MyBallot::receipt)
                 .filter(receipt -> signatureHash(receipt).equals(claimed.inReceipt().hash()))
                 .map(CastOutcome.Repeated::new);

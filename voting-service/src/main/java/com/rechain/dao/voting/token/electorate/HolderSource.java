@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The token holders at a vote's block. Each delegation is one flow of the holder's own weight,
  * which the delegate does not pass on.
+ *
  * <p>A million flows do not fit in the heap, so the holders are paged twice. The first pass adds up
  * what each delegate receives, and the second writes entries and flows. If there are very many
  * delegates, both passes are repeated for each {@link DelegateRange}.

@@ -26,7 +26,9 @@ class ProofPoolTest {
 
     @Test
     void inTheLastMinuteTenThousandVotersHaveAPlaceBeyondTheBacklog() {
-        assertThat(IntStream.range(0, 10_000).allMatch(_ -> pool.tryReserve(UUID.randomUUID(), 6, true)))
+        assertThat(
+                        IntStream.range(0, 10_000)
+                                .allMatch(_ -> pool.tryReserve(UUID.randomUUID(), 6, true)))
                 .isTrue();
 
         assertThat(List.of(pool.tryReserve(ada, 1, false), pool.tryReserve(bob, 1, true)))

@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 final class ChangeTimes {
     static final int MAX_TAGS = 100_000;
 
-    private static final long RETENTION_NANOS = AnnouncementLease.LONGEST_KEPT.plusMinutes(1).toNanos();
+    private static final long RETENTION_NANOS =
+            AnnouncementLease.LONGEST_KEPT.plusMinutes(1).toNanos();
 
     private final Map<String, Long> byTag = new ConcurrentHashMap<>();
     private final LongSupplier nanos;

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the responses that services mark as cacheable, and serves each only to the readers that
  * its {@link PartMark} allows. Shared by all event loops; never blocks.
+ *
  * @param <T> the cached form of a response
  */
 public final class PartMemory<T> {
@@ -28,6 +29,7 @@ public final class PartMemory<T> {
 
     /**
      * The user who requests a part.
+     *
      * @param memberOf the space of the page, if the caller is known to be a member of it
      */
     public record Reader(UUID userId, @Nullable String memberOf) {}

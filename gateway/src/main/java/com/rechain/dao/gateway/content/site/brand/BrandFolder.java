@@ -88,7 +88,8 @@ final class BrandFolder {
         byte[] content = Files.readAllBytes(file);
         boolean isFirst =
                 picture.matches()
-                        ? pictures.put(picture.group(1), BrandPicture.read(fileName, content)) == null
+                        ? pictures.put(picture.group(1), BrandPicture.read(fileName, content))
+                                == null
                         : add(text, fileName, TextFile.read(fileName, content));
         if (!isFirst) {
             throw new UnusableFileException(

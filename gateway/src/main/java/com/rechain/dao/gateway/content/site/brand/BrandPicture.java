@@ -32,6 +32,7 @@ interface BrandPicture {
     /**
      * A PNG icon for phones' home screens. The background is white, because phones crop the corners
      * and do not show transparency.
+     *
      * @param size width and height
      * @param part the fraction of the width or height that the picture fills
      */

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.brand.Rgb;
 /**
  * The shades of the brand colour for one theme. The hue stays, and the lightness changes just
  * enough to keep all text readable.
+ *
  * @param primary for links, lines and marks
  * @param strong the primary colour on hover
  * @param onPrimary for text on {@code primary} and {@code strong}
@@ -27,9 +28,14 @@ record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
      * @param maxChroma the maximum chroma of soft backgrounds
      */
     private static BrandShades of(
-            Oklch brandColor, ThemeBackground background, boolean lighter, double soft, double maxChroma) {
+            Oklch brandColor,
+            ThemeBackground background,
+            boolean lighter,
+            double soft,
+            double maxChroma) {
         Rgb area =
-                brandColor.withLightness(soft)
+                brandColor
+                        .withLightness(soft)
                         .withChromaUpTo(maxChroma)
                         .search(
                                 !lighter,

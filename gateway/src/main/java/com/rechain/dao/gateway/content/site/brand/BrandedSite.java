@@ -39,6 +39,7 @@ public final class BrandedSite {
     /**
      * Applies the branding in {@code config} to the app's files. Throws with an explanation if one
      * of the operator's files cannot be used.
+     *
      * @param files by path, including the precompressed variants
      */
     public static Map<String, byte[]> of(Map<String, byte[]> files, BrandConfig config) {
@@ -51,7 +52,9 @@ public final class BrandedSite {
     private Map<String, byte[]> write() {
         Optional<String> styles =
                 config.color()
-                        .map(color -> addOfflineFile("brand", "css", StyleSheet.of(color).getBytes(UTF_8)));
+                        .map(color ->
+                                addOfflineFile(
+                                        "brand", "css", StyleSheet.of(color).getBytes(UTF_8)));
         String name = config.name().orElse(BrandName.DEFAULT).text();
         SiteHead head = new SiteHead(name, icon(192), icon(512), styles);
         ObjectNode data = data(name);
@@ -68,20 +71,28 @@ public final class BrandedSite {
                 .ifPresent(logo -> {
                     ObjectNode shown =
                             data.putObject("logo")
-                                    .put("light", addOfflineFile("logo", logo.extension(), logo.content()))
+                                    .put(
+                                            "light",
+                                            addOfflineFile(
+                                                    "logo", logo.extension(), logo.content()))
                                     .put("width", Math.round(LOGO_HEIGHT * logo.ratio()))
                                     .put("height", LOGO_HEIGHT);
                     folder.picture("logo-dark")
                             .ifPresent(dark ->
                                     shown.put(
                                             "dark",
-                                            addOfflineFile("logo-dark", dark.extension(), dark.content())));
+                                            addOfflineFile(
+                                                    "logo-dark",
+                                                    dark.extension(),
+                                                    dark.content())));
                 });
         ObjectNode texts = data.putObject("texts");
         for (LegalText text : folder.texts()) {
             String file = text.page() + (text.language().isEmpty() ? "" : "." + text.language());
             texts.withObjectProperty(text.page())
-                    .put(text.language(), addOfflineFile(file, "md", text.markdown().getBytes(UTF_8)));
+                    .put(
+                            text.language(),
+                            addOfflineFile(file, "md", text.markdown().getBytes(UTF_8)));
         }
         return data;
     }
@@ -110,7 +121,8 @@ public final class BrandedSite {
             throw new IllegalStateException(
                     "The worker of the web app does not begin with " + list);
         }
-        String added = offlinePaths.stream().map(path -> '"' + path + "\",").collect(Collectors.joining());
+        String added =
+                offlinePaths.stream().map(path -> '"' + path + "\",").collect(Collectors.joining());
         String version = SiteFiles.hash(files.text("/index.html").getBytes(UTF_8));
         return "// %s\n%s%s%s".formatted(version, list, added, code.substring(list.length()));
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 
 /**
  * Writes the operator's name, icon and colours into the HTML head and the manifest of the web app.
+ *
  * @param name the platform's display name
  * @param icon the path of the 192-pixel icon, if the operator has one
  * @param largeIcon the path of the 512-pixel icon, if the operator has one

@@ -12,7 +12,10 @@ final class StyleSheet {
     static String of(Rgb color) {
         return Arrays.stream(ThemeBackground.values())
                 .map(background ->
-                        rule(background.theme(), BrandShades.of(color, background), ButtonColors.of(color)))
+                        rule(
+                                background.theme(),
+                                BrandShades.of(color, background),
+                                ButtonColors.of(color)))
                 .collect(Collectors.joining());
     }
 

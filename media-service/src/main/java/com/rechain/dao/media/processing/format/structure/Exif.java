@@ -14,6 +14,7 @@ final class Exif {
 
     /**
      * The orientation, 1 to 8; upright if the metadata is broken or has none.
+     *
      * @param tiff the metadata, starting at its byte order mark
      */
     static int orientation(ByteBuffer tiff) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The gamma and the chromaticities with which a PNG describes its colours instead of a profile.
+ *
  * @param exponent the gamma: the power that turns a value from 0 to 1 into linear light
  * @param points x and y of white, red, green and blue in the CIE 1931 diagram
  */

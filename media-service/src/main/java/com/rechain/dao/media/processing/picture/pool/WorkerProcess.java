@@ -50,6 +50,7 @@ final class WorkerProcess implements AutoCloseable {
 
     /**
      * Encodes a picture. After an exception the process can't be used any more.
+     *
      * @throws IOException if the process has died or sent an invalid response
      */
     PictureOutcome encode(FileType type, Path picture, Duration limit)

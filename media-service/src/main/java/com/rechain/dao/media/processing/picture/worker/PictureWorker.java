@@ -38,6 +38,7 @@ public final class PictureWorker {
 
     /**
      * Writes the name of its image library to stdout, and then answers requests.
+     *
      * @param arguments the memory limit in MiB, and optionally {@link #WITHOUT_LIBVIPS}
      */
     public static void main(String[] arguments) throws IOException {

@@ -144,11 +144,17 @@ public final class FirstSecondsBenchmark implements Benchmark {
     }
 
     private static double rate(URI target, String path) throws Exception {
-        return Wrk.run(target.resolve(path), CONNECTIONS, FULL_LOAD_TIME, GENERATOR_CORE).perSecond();
+        return Wrk.run(target.resolve(path), CONNECTIONS, FULL_LOAD_TIME, GENERATOR_CORE)
+                .perSecond();
     }
 
     private static MeasuredLoad calm(
             Trial trial, String what, URI target, String path, double rate) {
-        return trial.load(what, target, rate / CALM_RATE_DIVISOR, CALM_LOAD_TIME, _ -> PlannedRequest.get(path));
+        return trial.load(
+                what,
+                target,
+                rate / CALM_RATE_DIVISOR,
+                CALM_LOAD_TIME,
+                _ -> PlannedRequest.get(path));
     }
 }

@@ -49,7 +49,8 @@ public final class StartupBenchmark implements Benchmark {
             for (ServiceName service : ServiceName.values()) {
                 ServiceInstance instance = platform.instance(service);
                 double with = measureStartMillis(instance, WITH_AOT);
-                trial.figures().add(target(service), with, measureStartMillis(instance, WITHOUT_AOT));
+                trial.figures()
+                        .add(target(service), with, measureStartMillis(instance, WITHOUT_AOT));
             }
         });
     }

@@ -71,7 +71,8 @@ public final class MeetingBenchmark implements Benchmark {
         UUID spaceId = layout.ids().space(0);
         owner.update("PATCH", "/api/v1/spaces/" + spaceId, _ -> Map.of("visibility", "PRIVATE"))
                 .orFail();
-        BenchMeeting meeting = BenchMeeting.createAndGiveNotice(owner, spaceId, 1 + trial.roundCount());
+        BenchMeeting meeting =
+                BenchMeeting.createAndGiveNotice(owner, spaceId, 1 + trial.roundCount());
         try (Phones phones = new Phones(platform.gateway(), meeting.path(), tokens)) {
             BenchMeeting.Motion first = meeting.vote(0, phones);
             System.out.println("  first vote: " + first);

@@ -39,7 +39,9 @@ final class MailSink extends SmtpListener {
     /** Mails per second, from the first to the last one. */
     synchronized double rate() {
         long mails = received.values().stream().mapToLong(Integer::longValue).sum();
-        return lastMailNanos == firstMailNanos ? 0 : (mails - 1) * 1e9 / (lastMailNanos - firstMailNanos);
+        return lastMailNanos == firstMailNanos
+                ? 0
+                : (mails - 1) * 1e9 / (lastMailNanos - firstMailNanos);
     }
 
     @Override

@@ -50,6 +50,7 @@ record SeededRecipients(PlatformDatabases stores) {
 
     /**
      * The in-app notifications of one vote.
+     *
      * @param seconds time from the start of the vote to the last notification
      */
     record Told(long notifications, long people, double seconds) {}

@@ -86,14 +86,19 @@ public final class ConnectionsBenchmark implements Benchmark {
             Trial trial, Side ours, Side theirs, Measured ourResult, Measured theirResult) {
         trial.figures().add(LOST, ourResult.lost() + (double) ourResult.loaded().result().failed());
         trial.figures().add(RESIDENT, ourResult.bytes() / (double) (1 << 20));
-        trial.figures().add(MEMORY_PER_CONNECTION, kibPerConnection(ours, ourResult), kibPerConnection(theirs, theirResult));
+        trial.figures()
+                .add(
+                        MEMORY_PER_CONNECTION,
+                        kibPerConnection(ours, ourResult),
+                        kibPerConnection(theirs, theirResult));
         if (trial.figures().checkValid(P99, ourResult.loaded())) {
             trial.figures().add(P99, ourResult.loaded().millis(99));
             trial.figures().addCost(P99, ourResult.loaded());
         }
     }
 
-    private static Measured measureSide(Trial trial, Side side, PlannedRequest list) throws IOException {
+    private static Measured measureSide(Trial trial, Side side, PlannedRequest list)
+            throws IOException {
         try (OpenLoop active = new OpenLoop(side.target());
                 OpenLoop idle = new OpenLoop(side.target())) {
             active.connect(ACTIVE);

@@ -99,7 +99,8 @@ public final class ProxyBenchmark implements Benchmark {
         Wrk.Count count = Wrk.run(path(side), CONNECTIONS, LOAD_TIME, OTHER_CORE);
         Duration used = CpuTime.ofProcess(side.pid()).minus(before);
         if (count.failed() > 0) {
-            trial.figures().markMissing(RATE, side.name() + " failed " + count.failed() + " requests");
+            trial.figures()
+                    .markMissing(RATE, side.name() + " failed " + count.failed() + " requests");
         }
         double micros = used.toNanos() / 1e3 / count.requests();
         System.out.printf(

@@ -13,6 +13,7 @@ import java.time.Duration;
 
 /**
  * A request for a list of proposals, after the platform was warmed up with it.
+ *
  * @param body the response body
  */
 record WarmList(Trial trial, PlannedRequest request, String body) {

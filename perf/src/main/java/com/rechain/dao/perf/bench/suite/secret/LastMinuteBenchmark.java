@@ -49,7 +49,8 @@ public final class LastMinuteBenchmark implements Benchmark {
                         ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S");
         BenchElection election = BenchElection.open(platform.databases(), EARLY + LATE, LENGTH);
         Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
-        BallotRequests open = new BallotRequests(space.registerMembers(20), space.openProposals(10));
+        BallotRequests open =
+                new BallotRequests(space.registerMembers(20), space.openProposals(10));
         election.cast(election.voters().subList(LATE, LATE + EARLY), new LongAdder());
         trial.load("warm-up", OPEN_RATE, untilRush(election).minus(RUSH), open::next);
         Thread.sleep(untilRush(election));

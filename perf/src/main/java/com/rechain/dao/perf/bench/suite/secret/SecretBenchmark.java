@@ -59,7 +59,8 @@ public final class SecretBenchmark implements Benchmark {
         BenchElection election =
                 BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
         Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
-        BallotRequests open = new BallotRequests(space.registerMembers(20), space.openProposals(10));
+        BallotRequests open =
+                new BallotRequests(space.registerMembers(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
         LongFunction<PlannedRequest> falseProofs = n -> forged.get((int) (n % forged.size()));
         IntFunction<List<BenchElection.Voter>> part =

@@ -84,7 +84,8 @@ public final class LoginBenchmark implements Benchmark {
         });
     }
 
-    private static void measureCalm(Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
+    private static void measureCalm(
+            Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
         MeasuredLoad loaded = trial.load("logins", CALM_RATE, CALM, logins);
         if (trial.figures().checkValid(P50, loaded) && trial.figures().checkValid(P99, loaded)) {
             trial.figures().add(P50, loaded.millis(50), millis(hashes, 50));

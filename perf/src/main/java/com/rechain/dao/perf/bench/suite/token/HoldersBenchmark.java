@@ -96,11 +96,13 @@ public final class HoldersBenchmark implements Benchmark {
         System.out.printf("  finding %d holders%n", token.holders());
         long began = System.nanoTime();
         Space space =
-                Space.createForToken(platform.anonymous(), "holders-" + token.holders(), token.contract());
+                Space.createForToken(
+                        platform.anonymous(), "holders-" + token.holders(), token.contract());
         return new Community(token, space, (System.nanoTime() - began) / 1e9);
     }
 
-    private static Heaps measureHeaps(TemporaryPlatform platform, Community community) throws Exception {
+    private static Heaps measureHeaps(TemporaryPlatform platform, Community community)
+            throws Exception {
         LiveHeap voting = new LiveHeap(platform.pids(ServiceName.VOTING_SERVICE).getFirst());
         LiveHeap users = new LiveHeap(platform.pids(ServiceName.USER_SERVICE).getFirst());
         freeze(platform, community, SAMPLE, () -> List.of(voting, users).forEach(LiveHeap::sample));

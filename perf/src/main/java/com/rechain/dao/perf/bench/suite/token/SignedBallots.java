@@ -28,7 +28,9 @@ final class SignedBallots {
     private final ApiClient anonymous;
     private final List<Signer> holders;
 
-    /** @param typedData the EIP-712 data to sign, one per option */
+    /**
+     * @param typedData the EIP-712 data to sign, one per option
+     */
     private record Vote(String path, List<JsonNode> typedData) {}
 
     private record Ballot(Vote vote, int holder, int revision) {}

@@ -55,13 +55,15 @@ public final class SignedVotesBenchmark implements Benchmark {
                             .collect(Collectors.toMap(Signer::address, _ -> DemoToken.whole(10))));
             ApiClient anonymous = trial.start(settings -> settings.withChain(anvil)).anonymous();
             SignedBallots signed =
-                    new SignedBallots(Space.createForToken(anonymous, "holders", token), anonymous, holders);
+                    new SignedBallots(
+                            Space.createForToken(anonymous, "holders", token), anonymous, holders);
             signed.prepare((long) VOTERS * PROPOSALS);
             Space club = trial.createSpace();
             compare(
                     trial,
                     signed,
-                    new BallotRequests(club.registerMembers(VOTERS), club.openProposals(PROPOSALS)));
+                    new BallotRequests(
+                            club.registerMembers(VOTERS), club.openProposals(PROPOSALS)));
         }
     }
 

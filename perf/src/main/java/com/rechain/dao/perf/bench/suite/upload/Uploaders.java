@@ -34,6 +34,7 @@ final class Uploaders implements AutoCloseable {
 
     /**
      * Stops after the uploads in flight and returns the uploads per second.
+     *
      * @throws ExecutionException when an upload failed
      */
     double stop() throws ExecutionException, InterruptedException {

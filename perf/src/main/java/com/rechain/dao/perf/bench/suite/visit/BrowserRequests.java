@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds requests from the lines of a visit script, for one person on one page.
+ *
  * @param space the space of the page
  * @param proposal the proposal of the page
  * @param cards ids of the proposals in the page's lists

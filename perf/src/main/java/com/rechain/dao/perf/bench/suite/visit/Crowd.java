@@ -73,7 +73,10 @@ final class Crowd implements AutoCloseable {
         do {
             Round round = visit("warm-up", people, WARM_UP_STEP);
             // Discount half of the JIT compilers' CPU time, because they yield to requests.
-            capacity = people * TARGET_UTILIZATION / (round.load().busy() * (1 - round.load().compiling() / 2));
+            capacity =
+                    people
+                            * TARGET_UTILIZATION
+                            / (round.load().busy() * (1 - round.load().compiling() / 2));
             double next =
                     round.outcomes().highestP95() > OVERLOADED_MILLIS
                             ? people * 0.7

@@ -113,7 +113,8 @@ public final class CrowdBenchmark implements Benchmark {
 
         Outcomes twice = crowd.visit("twice that", 2 * capacity, Crowd.ROUND).outcomes();
         figures.add(
-                SERVED, 100 * twice.servedPages() / (Visits.rate(capacity) * Crowd.ROUND.toSeconds()));
+                SERVED,
+                100 * twice.servedPages() / (Visits.rate(capacity) * Crowd.ROUND.toSeconds()));
         figures.add(REFUSAL, twice.slowestRefusalMillis());
         figures.add(UNANSWERED, twice.otherErrors());
         figures.add(REFUSED_PAGES, 100 * twice.failedShare(Visits.PAGES));

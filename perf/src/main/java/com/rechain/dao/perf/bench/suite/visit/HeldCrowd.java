@@ -26,7 +26,9 @@ public final class HeldCrowd implements Benchmark {
     private final boolean isReleased;
     private int people = Crowd.INITIAL_PEOPLE;
 
-    /** @param isReleased true to run the released build instead of the current one */
+    /**
+     * @param isReleased true to run the released build instead of the current one
+     */
     public HeldCrowd(boolean isReleased) {
         this.isReleased = isReleased;
     }

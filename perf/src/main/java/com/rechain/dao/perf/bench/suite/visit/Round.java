@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * The results of one load of visits.
+ *
  * @param cpu CPU time, excluding the JIT compilers
  */
 record Round(MeasuredLoad load, Outcomes outcomes, CpuTime cpu) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 record VisitScript(Map<String, List<List<Line>>> steps) {
     /**
      * One request.
+     *
      * @param when "once" if it is sent only in a new tab, "later" if never in one, or empty
      * @param path the path, with placeholders such as {@code {proposal}}
      */

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 /**
  * The simulated people and their spaces. Each person is a member of one large space and of one of
  * five smaller spaces with 100 proposals. Four of the smaller spaces are private.
+ *
  * @param everyone the large space
  */
 record Visitors(List<Person> people, Group everyone) {
@@ -73,11 +74,14 @@ record Visitors(List<Person> people, Group everyone) {
                 IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
         for (Group group : groups.stream().filter(Group::isPrivate).toList()) {
             String makePrivate = " SET visibility = 'PRIVATE' WHERE %s = ?";
-            stores.sql(Schema.USERS).update("UPDATE space" + makePrivate.formatted("id"), group.id());
+            stores.sql(Schema.USERS)
+                    .update("UPDATE space" + makePrivate.formatted("id"), group.id());
             stores.sql(Schema.PROPOSALS)
                     .update("UPDATE space_reference" + makePrivate.formatted("id"), group.id());
             stores.sql(Schema.VOTING)
-                    .update("UPDATE space_visibility" + makePrivate.formatted("space_id"), group.id());
+                    .update(
+                            "UPDATE space_visibility" + makePrivate.formatted("space_id"),
+                            group.id());
         }
         List<Person> people = new ArrayList<>();
         // Consecutive people belong to different spaces.

@@ -89,14 +89,17 @@ public final class VisitsBenchmark implements Benchmark {
         try (Crowd crowd = new Crowd(trial, platform, script);
                 OpenLoop single = new OpenLoop(platform.gateway())) {
             crowd.warmUp(
-                    Crowd.INITIAL_PEOPLE, PEOPLE, Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
+                    Crowd.INITIAL_PEOPLE,
+                    PEOPLE,
+                    Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
             List<Round> rounds = new ArrayList<>();
             trial.runRounds(_ -> rounds.add(crowd.visit("visits", PEOPLE, Crowd.ROUND)));
             crowd.disconnectAll();
             single.allowLateSends();
             return new Measured(
                     rounds,
-                    new RouteCosts(platform, crowd.people(Crowd.INITIAL_PEOPLE), single).measure(script));
+                    new RouteCosts(platform, crowd.people(Crowd.INITIAL_PEOPLE), single)
+                            .measure(script));
         }
     }
 

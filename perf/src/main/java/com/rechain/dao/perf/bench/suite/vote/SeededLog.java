@@ -17,6 +17,7 @@ import java.util.HexFormat;
 
 /**
  * Adds a seeded open vote to the ballot log and ends it, so that it has a complete archive.
+ *
  * @param end a past time after the last ballot
  */
 record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {

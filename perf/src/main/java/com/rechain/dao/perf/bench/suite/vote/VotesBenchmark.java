@@ -65,7 +65,8 @@ public final class VotesBenchmark implements Benchmark {
     }
 
     /** Compares the CPU cost of a vote after a restart with the warm cost, including the JIT. */
-    private static void measureAfterRestart(Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
+    private static void measureAfterRestart(
+            Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
                 what -> trial.load(what, FRESH_RATE, FIRST_SECONDS, ballots::next);
         // Gives the replica time to apply the raw commits.

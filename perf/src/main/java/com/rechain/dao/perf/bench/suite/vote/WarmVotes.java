@@ -10,6 +10,7 @@ import java.util.List;
 
 /**
  * Ballot requests that the platform is warmed up for, and the search for their top rate.
+ *
  * @param rate the rate of the steady load, and the start of the search
  */
 record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch search) {
@@ -17,7 +18,8 @@ record WarmVotes(Trial trial, BallotRequests ballots, int rate, MaxRateSearch se
     private static final Duration LOAD_TIME = Duration.ofSeconds(6);
 
     /** Warms up with rising rates, because a cold service would be overloaded at once. */
-    static WarmVotes prepare(Trial trial, int members, int proposals, int rate, List<Integer> warmUp) {
+    static WarmVotes prepare(
+            Trial trial, int members, int proposals, int rate, List<Integer> warmUp) {
         Space space = trial.createSpace();
         BallotRequests ballots =
                 new BallotRequests(space.registerMembers(members), space.openProposals(proposals));

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * The recent changes of memberships, including at least those of the last {@link #COVERED}.
+ *
  * @param ageMillis how long before the response they were read
  */
 public record ChangedMembers(long ageMillis, List<Change> changes) {

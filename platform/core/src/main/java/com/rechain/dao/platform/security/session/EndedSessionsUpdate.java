@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result of an {@link EndedSessionsSource}: the sessions that have ended since the last call.
+ *
  * @param asOf the instant to pass as {@code since} in the next call
  * @param keepSeconds how long access tokens of these sessions may still be valid
  * @param members the changed memberships; null if they were not requested or cannot be listed

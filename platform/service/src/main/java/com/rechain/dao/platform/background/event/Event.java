@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event that another service has published.
+ *
  * @param type name and major version, such as {@code proposal.published.v1}
  * @param payload JSON; its schema is in {@code contracts/events}
  */

@@ -44,8 +44,9 @@ public class DueWork {
 
     /**
      * Registers a task.
+     *
      * @param queries gives the queries for an instant; the task is due if any finds a row. They
-     * must take no locks and use an index
+     *     must take no locks and use an index
      * @return a check whether the task is due; true if that is unknown
      */
     public synchronized BooleanSupplier watch(String task, Function<Instant, List<Sql>> queries) {

@@ -24,6 +24,7 @@ public sealed interface WebhookResult {
     /**
      * The receiver refuses the webhook, or the platform may not send it. Another attempt would fail
      * too.
+     *
      * @param gone whether the receiver says that the URL does not exist: 404 or 410
      */
     record Refused(String detail, boolean gone) implements WebhookResult {

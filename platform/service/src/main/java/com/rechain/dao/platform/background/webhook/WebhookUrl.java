@@ -17,6 +17,7 @@ public final class WebhookUrl {
 
     /**
      * The rule that {@code url}, the value of {@code field}, breaks; empty if it is valid.
+     *
      * @param plainHost tests whether a host may be reached without TLS
      */
     public static Optional<FieldError> check(

@@ -78,7 +78,8 @@ public final class LocalTier<K, V> {
         entries.asMap()
                 .compute(
                         key,
-                        (_, cached) -> newer(cached, isValid(entry, tags, epochBefore) ? entry : null));
+                        (_, cached) ->
+                                newer(cached, isValid(entry, tags, epochBefore) ? entry : null));
         // The removal of an older entry may have removed the key from the index in between.
         index.add(tags, key);
         if (!isValid(entry, tags, epochBefore)) {
@@ -128,7 +129,9 @@ public final class LocalTier<K, V> {
 
     private @Nullable CacheEntry<V> newer(
             @Nullable CacheEntry<V> cached, @Nullable CacheEntry<V> fresh) {
-        return fresh == null || (cached != null && cached.version() > fresh.version()) ? cached : fresh;
+        return fresh == null || (cached != null && cached.version() > fresh.version())
+                ? cached
+                : fresh;
     }
 
     private void onRemoval(@Nullable K key) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * An invalidation with everything that Redis needs to apply and publish it.
+ *
  * @param stampKey the Redis key that stores the tag's last invalidation
  * @param channel the channel to the other instances of this service
  * @param edgeChannel the channel to the edge, if responses cached there carry this tag

@@ -45,7 +45,9 @@ public enum Encoding {
         if (acceptEncoding == null || this == IDENTITY) {
             return this == IDENTITY;
         }
-        return acceptanceOf(acceptEncoding, token).or(() -> acceptanceOf(acceptEncoding, "*")).orElse(false);
+        return acceptanceOf(acceptEncoding, token)
+                .or(() -> acceptanceOf(acceptEncoding, "*"))
+                .orElse(false);
     }
 
     private static Optional<Boolean> acceptanceOf(String acceptEncoding, String wanted) {

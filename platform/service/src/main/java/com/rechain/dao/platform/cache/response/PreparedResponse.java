@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A response as bytes that are ready to send, as public caches keep it.
+ *
  * @param validUntil when the response expires, because a state that it shows changes with time
  * @param scope the space that it belongs to; access to that space is checked for each reader
  * @param etag the strong entity tag of {@code json}, with its quotes

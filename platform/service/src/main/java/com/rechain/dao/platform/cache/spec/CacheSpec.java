@@ -12,23 +12,24 @@ import java.util.function.ToIntFunction;
 
 /**
  * The declaration of a cache: its keys, values, lifetimes, tags and loader.
+ *
  * @param name the name in metrics, in Redis keys and for operators
  * @param keys what the keys mean, and how they are written
  * @param values what the values mean, and whether instances share them
  * @param ttl the longest time that an entry may stay in a tier, in case its invalidation is lost;
- * shortened at random by up to a tenth, so that entries loaded together do not expire together
+ *     shortened at random by up to a tenth, so that entries loaded together do not expire together
  * @param negativeTtl the same for keys without a value
  * @param maximumBytes the memory that the cache may use in one process; keys that are read often
- * stay (W-TinyLFU)
+ *     stay (W-TinyLFU)
  * @param tags gives the tags of a key; invalidating one of them invalidates the entry. In Redis the
- * entry is stored in the slot of its first tag
+ *     entry is stored in the slot of its first tag
  * @param edgeTags the kinds of tags whose invalidation is sent to the edge, because public
- * responses made from this cache carry them
+ *     responses made from this cache carry them
  * @param loader loads a value from its source
  * @param oldWithoutPrimary if the primary is down, return the replica's value even if it was
- * invalidated, but never an older one than the reader has seen
+ *     invalidated, but never an older one than the reader has seen
  * @param keptUnderLease whether a process keeps a value beyond {@code ttl} while it has missed no
- * invalidation
+ *     invalidation
  * @param warmed how many of the most-read keys are loaded in advance
  */
 public record CacheSpec<K, V>(

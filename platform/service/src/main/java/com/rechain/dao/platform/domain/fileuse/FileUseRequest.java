@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * A request to check which of the given files are in use.
+ *
  * @param keys the hashes of their keys, at most 500
  */
 public record FileUseRequest(

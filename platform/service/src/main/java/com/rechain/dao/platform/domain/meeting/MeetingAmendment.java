@@ -52,7 +52,8 @@ public record MeetingAmendment(
     }
 
     public MeetingAmendment withText(String base, MeetingText updated) {
-        return new MeetingAmendment(id, moverId, movedAt, state, base, updated, voting, reason, votes);
+        return new MeetingAmendment(
+                id, moverId, movedAt, state, base, updated, voting, reason, votes);
     }
 
     public MeetingAmendment under(MeetingRules updated) {

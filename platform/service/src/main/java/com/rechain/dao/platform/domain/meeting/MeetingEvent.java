@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payload of every event about a meeting. Consumers ask proposal-service for the rest. All
  * events of a rehearsal have the type {@link #CHANGED}, and no step.
+ *
  * @param step {@code CORRECTED} or {@code ADDENDUM} if the members must be notified of such a step
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

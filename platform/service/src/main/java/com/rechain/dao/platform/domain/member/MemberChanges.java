@@ -48,8 +48,9 @@ public class MemberChanges implements AnnouncementListener {
 
     /**
      * Announces committed changes, and waits until the instances have applied them.
+     *
      * @param revokes whether a change takes a permission away. Then this returns only when no
-     * instance can still grant it, even if Redis is down
+     *     instance can still grant it, even if Redis is down
      */
     public void announce(Collection<UUID> accountIds, boolean revokes) {
         long leasesEnd = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();

@@ -1,5 +1,6 @@
 /**
  * Exports and removes the data that a service stores about a person.
+ *
  * <p>Features implement {@link com.rechain.dao.platform.domain.personaldata.PersonalData}.
  * user-service collects the data of all services from {@link
  * com.rechain.dao.platform.domain.personaldata.InternalPersonalDataResource} when people download

@@ -124,6 +124,7 @@ public interface ProposalServiceApi {
 
     /**
      * The current state of a comment.
+     *
      * @param reported whether a report of it waits for a moderator
      * @param mentions the handles that its current text mentions
      */

@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that decide whether a user may publish a proposal, as user-service knows them.
+ *
  * @param role null if the user is not a member
  * @param weight the user's own weight in decimal digits, plus delegated weight in a token space;
- * null if the settings require none
+ *     null if the settings require none
  * @param refusedChanges the changes of settings in the proposal that user-service would refuse
  * @param closedReason why operators of the platform have closed the space; null if it is open
  * @param mostOpenProposals how many proposals of the space can be undecided at the same time; null
- * means any number
+ *     means any number
  * @param leastTotalWeight a lower bound of the weight of all members; null unless the vote is
- * secret
+ *     secret
  * @param token the rule of the space's ERC-20 token; null if members have the weights
  * @param tokenProblem a message that says why the token holders cannot vote now; null if they can
  */

@@ -29,6 +29,7 @@ public interface TokenReadingsApi {
 
     /**
      * A page of the listed token holders, sorted by id. The first call starts the reading.
+     *
      * @throws ReadingIncompleteException until all holders are read
      * @throws SupplyMismatchException if the balances do not add up
      * @throws TooManyHoldersException if there are more holders than a vote can list

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current relation of an account to a space: its role, a ban, a request to join, an invitation.
+ *
  * @param role null unless the account is a member
  * @param seesSpace whether it is a member, or the space is not private
  * @param requesting whether its request to join waits for a decision

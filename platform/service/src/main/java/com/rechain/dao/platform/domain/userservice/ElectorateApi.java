@@ -139,6 +139,7 @@ public interface ElectorateApi {
 
     /**
      * A personal invitation, and the member who has accepted it.
+     *
      * @param readdressed true if the person got the invitation through a corrected mail address
      * @param acceptedAt null from an older release
      */
@@ -151,10 +152,11 @@ public interface ElectorateApi {
 
     /**
      * The person behind a frozen invitation.
+     *
      * @param name shown only to admins, like the invited mail address
      * @param memberId the person's account, if it has joined
      * @param linkId the link that accepts the person's current invitation; null if no mail can be
-     * sent
+     *     sent
      * @param reader the recipient of mails with that link; never shown
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -184,6 +186,7 @@ public interface ElectorateApi {
 
     /**
      * A member or an invitee.
+     *
      * @param id for an invitee, the id of the invitation
      * @param signsIn false for invitees, and for members without a mail address of their own
      * @param byMail whether mails reach the person

@@ -88,8 +88,9 @@ public interface PeopleApi {
 
     /**
      * A space of which the person is a member.
+     *
      * @param invitationId a personal invitation that the person has accepted; the space is listed
-     * once for each
+     *     once for each
      * @param role null from an older release of user-service
      * @param readdressed true if the person got the invitation through a corrected mail address
      */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The two names of a download (RFC 6266). Browsers use the name with the title. {@code curl -OJ}
  * uses the name with the id, which the checksum line also has.
+ *
  * @param kind what the file holds, such as {@code ballots}
  * @param id letters, digits and hyphens of ASCII
  * @param title any text that people wrote; null if it is not known

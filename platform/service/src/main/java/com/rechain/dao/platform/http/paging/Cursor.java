@@ -60,6 +60,7 @@ public final class Cursor {
 
     /**
      * The id to continue after in an ascending list; {@link Ids#BEFORE_ALL} on the first page.
+     *
      * @throws ProblemException {@code malformed-request} if it is not the cursor of such a list
      */
     public static UUID after(@Nullable String cursor) {
@@ -68,6 +69,7 @@ public final class Cursor {
 
     /**
      * The id to continue before in a descending list; {@link Ids#AFTER_ALL} on the first page.
+     *
      * @throws ProblemException {@code malformed-request} if it is not the cursor of such a list
      */
     public static UUID before(@Nullable String cursor) {

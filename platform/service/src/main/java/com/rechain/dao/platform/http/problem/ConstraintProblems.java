@@ -60,7 +60,8 @@ final class ConstraintProblems {
         List<Path.Node> nodes = StreamSupport.stream(path.spliterator(), false).toList();
         List<Path.Node> visible =
                 nodes.stream().filter(node -> node.getKind() != ElementKind.METHOD).toList();
-        boolean withinBody = visible.size() > 1 && visible.getFirst().getKind() == ElementKind.PARAMETER;
+        boolean withinBody =
+                visible.size() > 1 && visible.getFirst().getKind() == ElementKind.PARAMETER;
         List<String> steps =
                 visible.stream().skip(withinBody ? 1 : 0).map(Path.Node::toString).toList();
         List<String> fields = isCrossField ? steps.subList(0, steps.size() - 1) : steps;

@@ -67,7 +67,9 @@ final class ExpectedForm {
         return switch (given) {
             case null -> "";
             case String text when text.length() > MAX_QUOTED_LENGTH ->
-                    ", not \"" + text.substring(0, text.offsetByCodePoints(0, MAX_QUOTED_LENGTH / 2)) + "…\"";
+                    ", not \""
+                            + text.substring(0, text.offsetByCodePoints(0, MAX_QUOTED_LENGTH / 2))
+                            + "…\"";
             case String text -> ", not \"" + text + "\"";
             default -> ", not " + given;
         };

@@ -47,7 +47,8 @@ final class JsonProblems {
                     unreadableTime(time);
             case MismatchedInputException mismatch ->
                     fieldProblem(mismatch, "type", ExpectedForm.message(mismatch));
-            case JsonMappingException mapping -> fieldProblem(mapping, "value", "has an invalid value");
+            case JsonMappingException mapping ->
+                    fieldProblem(mapping, "value", "has an invalid value");
             case StreamConstraintsException _ ->
                     PlatformProblem.MALFORMED_REQUEST.with(
                             "The body is nested too deeply, or a name, number or text in it is too long.");

@@ -103,8 +103,9 @@ public class Announcements {
 
     /**
      * Applies one-line announcements locally, and publishes them. Never blocks.
+     *
      * @return completes when all instances have applied them or lost their lease; with true if
-     * every instance with a lease has certainly applied them
+     *     every instance with a lease has certainly applied them
      */
     public CompletableFuture<Boolean> announce(Audience audience, List<String> announcements) {
         announcements.forEach(this::apply);

@@ -72,6 +72,7 @@ final class Receipts {
 
     /**
      * Records that an instance has applied an announcement.
+     *
      * @param instance null for this one
      */
     void received(long number, @Nullable String instance) {

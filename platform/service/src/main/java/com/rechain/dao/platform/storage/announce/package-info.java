@@ -1,5 +1,6 @@
 /**
  * Notifies instances of changes, so that they can serve requests from memory.
+ *
  * <p>{@link com.rechain.dao.platform.storage.announce.Announcements} keeps one subscription to
  * Redis, and publishes a heartbeat every second. Receiving its own heartbeat proves that all
  * earlier messages have arrived, and renews the {@link

@@ -53,7 +53,10 @@ public class IdempotencyKeys {
         for (int attempt = 1; ; attempt++) {
             try {
                 return QuarkusTransaction.requiringNew()
-                        .call(() -> tryClaim(request) ? runAndStore(request, action) : replayStored(request));
+                        .call(() ->
+                                tryClaim(request)
+                                        ? runAndStore(request, action)
+                                        : replayStored(request));
             } catch (NoSuccess e) {
                 return e.response;
             } catch (ClaimLost e) {

@@ -19,7 +19,9 @@ public final class CallBatcher<Q, A> {
     private final Queue<Waiting<Q, A>> waiting = new ArrayDeque<>();
     private boolean underWay;
 
-    /** @param call looks up a batch and returns the results in order; it must always complete */
+    /**
+     * @param call looks up a batch and returns the results in order; it must always complete
+     */
     public CallBatcher(Function<List<Q>, CompletableFuture<List<A>>> call) {
         this.call = call;
     }

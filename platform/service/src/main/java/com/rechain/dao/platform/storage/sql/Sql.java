@@ -123,6 +123,7 @@ public final class Sql {
     /**
      * Sends statements in one round trip, and stops at the first failure. The connection must have
      * {@code allowMultiQueries}.
+     *
      * @return the number of rows that each affected
      */
     public static int[] updateAll(Connection connection, List<Sql> statements) throws SQLException {
@@ -137,7 +138,8 @@ public final class Sql {
     }
 
     /** Like {@link #list}, but the same round trip first runs {@code before}, a non-query. */
-    public <T> List<T> listAfter(Sql before, Connection connection, SqlFunction<ResultSet, T> mapper)
+    public <T> List<T> listAfter(
+            Sql before, Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement both = joined(List.of(before, this), ";\n").prepare(connection)) {
             both.execute();

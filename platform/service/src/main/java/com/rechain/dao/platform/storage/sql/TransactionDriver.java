@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * MySQL's driver, changed to begin transactions with {@code START TRANSACTION}. The original
  * switches autocommit off before each transaction and on after it, which takes one more round trip.
+ *
  * <p>After a commit or a rollback the connection is in autocommit mode again.
  */
 public final class TransactionDriver extends NonRegisteringDriver {

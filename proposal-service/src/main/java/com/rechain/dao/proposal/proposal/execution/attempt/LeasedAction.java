@@ -7,8 +7,9 @@ import java.util.UUID;
 
 /**
  * An action that this instance has leased to run once. Others skip it until the lease ends.
+ *
  * @param leasedUntil identifies the lease. If another lease has replaced it, the result is only
- * recorded
+ *     recorded
  */
 public record LeasedAction(
         Proposal.Identity proposal,

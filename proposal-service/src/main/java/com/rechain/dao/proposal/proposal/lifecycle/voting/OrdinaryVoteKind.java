@@ -75,7 +75,8 @@ class OrdinaryVoteKind implements VoteKind {
             throw new PoisonEventException("its tied options are not options of the proposal");
         }
         Proposal next =
-                first.createRunoff(Ids.next(), proposals.allocateNumber(first.spaceId()), runoff, now);
+                first.createRunoff(
+                        Ids.next(), proposals.allocateNumber(first.spaceId()), runoff, now);
         proposals.persistAndFlush(next);
         next.publish(
                 runoff.rules(),

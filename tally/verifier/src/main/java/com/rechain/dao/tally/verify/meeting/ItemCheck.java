@@ -67,7 +67,9 @@ final class ItemCheck {
         String question =
                 opened.has("baseHash")
                         ? amendment(opened, vote)
-                        : opened.has("secondRoundOf") ? checkSecondRound(opened, vote) : checkMotion(vote);
+                        : opened.has("secondRoundOf")
+                                ? checkSecondRound(opened, vote)
+                                : checkMotion(vote);
         findings.require(
                 !(opened.has("baseHash") && opened.has("secondRoundOf")),
                 "A vote is both on an amendment and a second round.");

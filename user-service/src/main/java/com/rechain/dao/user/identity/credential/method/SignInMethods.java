@@ -20,6 +20,7 @@ public class SignInMethods {
     /**
      * Whether the user can still sign in without {@code removed}. Call it in the transaction that
      * removes them, after locking the account; otherwise two concurrent removals could leave none.
+     *
      * @param removed ids of passwords, passkeys or identities
      */
     @Transactional(TxType.MANDATORY)

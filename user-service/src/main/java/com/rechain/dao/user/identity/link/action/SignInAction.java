@@ -26,8 +26,9 @@ public interface SignInAction extends LinkAction {
 
     /**
      * Performs the action, as {@link #perform} does, and signs the recipient in.
+     *
      * @param signIn called with the recipient's account id, in the transaction that uses the link.
-     * If it throws, the link can still be used
+     *     If it throws, the link can still be used
      */
     <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn);
 }

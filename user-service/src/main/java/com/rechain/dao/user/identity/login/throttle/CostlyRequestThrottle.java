@@ -29,7 +29,8 @@ public class CostlyRequestThrottle {
 
     /** Counts a download of all of a person's data. */
     public Optional<Duration> countDownload(UUID accountId) {
-        return countRequest(new AttemptLimit("download:" + accountId, config.downloadsPerAccount()));
+        return countRequest(
+                new AttemptLimit("download:" + accountId, config.downloadsPerAccount()));
     }
 
     /**

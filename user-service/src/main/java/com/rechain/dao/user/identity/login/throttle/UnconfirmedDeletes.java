@@ -21,6 +21,7 @@ final class UnconfirmedDeletes {
 
     /**
      * Creates an empty collection.
+     *
      * @param window the time after which attempts expire in Redis anyway
      */
     UnconfirmedDeletes(Duration window, Ticker ticker) {

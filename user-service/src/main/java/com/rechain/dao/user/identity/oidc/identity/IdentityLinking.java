@@ -70,6 +70,7 @@ public class IdentityLinking {
     /**
      * Links an identity after checking the caller's password, so that a person at an unattended
      * browser cannot gain lasting access.
+     *
      * @param ticket the value of the browser's sign-in cookie
      */
     public LinkOutcome link(

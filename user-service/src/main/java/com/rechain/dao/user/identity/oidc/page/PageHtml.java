@@ -47,6 +47,7 @@ public final class PageHtml {
 
     /**
      * A page with one button.
+     *
      * @param kind the key prefix of its texts
      * @param provider the name that replaces {@code {provider}} in the text
      */

@@ -7,6 +7,7 @@ import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 public sealed interface BeginOutcome {
     /**
      * The user can be redirected to the provider.
+     *
      * @param address the provider's sign-in URL
      */
     record Begun(SignInAttempt attempt, String address) implements BeginOutcome {}

@@ -52,6 +52,7 @@ public class IdentityProofs {
 
     /**
      * Finishes an attempt. The call can be retried if the provider was unavailable.
+     *
      * @param ticket the value of the browser's sign-in cookie
      * @param code the authorization code from the provider's redirect
      * @param state the state that came with the code

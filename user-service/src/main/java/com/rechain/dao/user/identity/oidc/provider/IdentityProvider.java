@@ -71,6 +71,7 @@ public class IdentityProvider {
 
     /**
      * Builds the provider's sign-in URL for this attempt.
+     *
      * @throws IOException if the provider is unreachable or its response is invalid
      */
     public String signInUrl(SignInAttempt attempt) throws IOException {
@@ -90,6 +91,7 @@ public class IdentityProvider {
 
     /**
      * Exchanges an authorization code for the user's verified claims.
+     *
      * @throws IOException if the provider is unreachable or its response is invalid
      */
     public ProviderAnswer exchange(String code, SignInAttempt attempt) throws IOException {

@@ -7,6 +7,7 @@ public sealed interface ProviderAnswer {
 
     /**
      * The code or the ID token is invalid.
+     *
      * @param reason the cause, for the operators' log
      */
     record Refused(String reason) implements ProviderAnswer {}

@@ -8,17 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A provider's endpoints (OpenID Connect Discovery 1.0).
+ *
  * @param authorization where people sign in
  * @param token where codes are exchanged for tokens
  * @param keys the URL of the keys that sign ID tokens
  * @param userInfo serves claims that the ID token omits; null if the provider has none
  * @param secretInBody whether the client secret is sent in the body, because the provider does not
- * accept it in the header
+ *     accept it in the header
  */
 record ProviderMetadata(
         URI authorization, URI token, URI keys, @Nullable URI userInfo, boolean secretInBody) {
     /**
      * Parses the discovery document of {@code issuer}.
+     *
      * @throws IOException if it is incomplete, belongs to another issuer or has unsafe URLs
      */
     static ProviderMetadata read(JsonNode document, String issuer) throws IOException {

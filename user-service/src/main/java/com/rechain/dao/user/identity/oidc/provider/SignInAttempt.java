@@ -7,6 +7,7 @@ import java.util.Base64;
 
 /**
  * The values that bind the provider's response to the browser that started the sign-in.
+ *
  * @param ticket the value that the browser keeps in a cookie
  * @param state comes back with the code
  * @param nonce comes back in the ID token

@@ -27,6 +27,7 @@ class TokenEndpoint {
 
     /**
      * The provider's response with the tokens; empty if it does not accept the code.
+     *
      * @param returnAddress the redirect URI of the authorization request
      * @throws IOException if the provider does not answer, or does not know this platform
      */

@@ -60,8 +60,9 @@ class ProviderAccounts {
 
     /**
      * Finds or creates the user's account, in the current transaction.
+     *
      * @throws AddressTakenException if the user is new, and another account has confirmed their
-     * email address
+     *     email address
      * @throws ConcurrentSignUpException if another request was faster
      */
     @Transactional(TxType.MANDATORY)

@@ -50,6 +50,7 @@ public class ProviderSignIns {
 
     /**
      * Finishes the sign-in of a user who has returned from the provider.
+     *
      * @param ticket the value of the browser's sign-in cookie
      */
     public ProviderSignInOutcome finish(String ticket, String code, String state, Client client) {
@@ -78,7 +79,8 @@ public class ProviderSignIns {
                                 .call(() -> providerAccounts.findOrCreate(claims))
                                 .id();
                 UUID accountId = proved.takeOverMemberships(known);
-                return QuarkusTransaction.requiringNew().call(() -> startSession(accountId, client));
+                return QuarkusTransaction.requiringNew()
+                        .call(() -> startSession(accountId, client));
             } catch (AddressTakenException _) {
                 return new Refused(addressTaken());
             } catch (ConcurrentSignUpException _) {

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored passkey.
+ *
  * @param credential the model of its authenticator, its id and its public key, as Web
- * Authentication encodes them
+ *     Authentication encodes them
  * @param transports how browsers reach the authenticator, such as {@code usb}
  * @param signCount the authenticator's counter at the last use; 0 if it does not count
  * @param backupEligible whether the passkey can be synced to other devices

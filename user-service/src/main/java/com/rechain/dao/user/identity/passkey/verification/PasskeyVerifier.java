@@ -118,8 +118,9 @@ public class PasskeyVerifier {
     /**
      * Verifies that {@code passkey} has signed {@code challenge} for this platform. A counter that
      * has not increased indicates a cloned passkey, which is refused.
+     *
      * @param alone whether the passkey is the only factor. Then the authenticator must have
-     * verified the user, and must identify the account
+     *     verified the user, and must identify the account
      */
     public Optional<VerifiedPasskey> verify(
             RelyingParty party,
@@ -143,7 +144,10 @@ public class PasskeyVerifier {
             AuthenticatorData<?> authenticatorData = data.getAuthenticatorData();
             return Optional.of(
                     new VerifiedPasskey(
-                            passkey.id(), passkey.accountId(), authenticatorData.getSignCount(), authenticatorData.isFlagBS()));
+                            passkey.id(),
+                            passkey.accountId(),
+                            authenticatorData.getSignCount(),
+                            authenticatorData.isFlagBS()));
         } catch (MaliciousCounterValueException _) {
             return logRefusal(passkey, "cloned");
         } catch (RuntimeException e) { // any parser exception means invalid input
@@ -166,7 +170,8 @@ public class PasskeyVerifier {
                 decode(response.signature()));
     }
 
-    private static boolean matchesUserHandle(Passkey passkey, SignedChallenge signed, boolean alone) {
+    private static boolean matchesUserHandle(
+            Passkey passkey, SignedChallenge signed, boolean alone) {
         String handle = signed.response().userHandle();
         return handle == null
                 ? !alone

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /**
  * This platform as a WebAuthn relying party. Passkeys are bound to its host name, and only pages of
  * its origin can use them.
+ *
  * @param id the host name
  * @param origin such as {@code https://dao.example.org}
  */

@@ -65,6 +65,7 @@ public class AuthenticatorApps {
     /**
      * Creates and stores the secret for a new app. The current app stays valid until {@link
      * #confirm} accepts a code from the new one.
+     *
      * @return empty if the account is no longer active
      */
     Optional<NewTotpView> begin(Caller caller) {
@@ -91,6 +92,7 @@ public class AuthenticatorApps {
     /**
      * Activates the new app, if {@code code} is one of its codes. Repeating the same code changes
      * nothing, so clients can retry.
+     *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
     ConfirmAppOutcome confirm(UUID accountId, String code) {
@@ -111,7 +113,8 @@ public class AuthenticatorApps {
         }
         rows.delete(accountId, true);
         rows.confirm(accountId, step.getAsLong(), clock.instant());
-        return new Confirmed(factors.completeAddition(accountId, MailNotice.AUTHENTICATOR_APP_ADDED, codes));
+        return new Confirmed(
+                factors.completeAddition(accountId, MailNotice.AUTHENTICATOR_APP_ADDED, codes));
     }
 
     private OptionalLong stepOfNewApp(UUID accountId, String code) {
@@ -160,6 +163,7 @@ public class AuthenticatorApps {
      * Checks a code against the active app. Every code counts as a failure until a sign-in
      * completes. After 100 consecutive failures the app is blocked until the user signs in with
      * another second factor.
+     *
      * @return the time step to pass to {@link #use}; empty if the code is wrong or was used
      */
     public OptionalLong check(UUID accountId, String code) {

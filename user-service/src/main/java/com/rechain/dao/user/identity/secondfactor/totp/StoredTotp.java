@@ -4,6 +4,7 @@ import java.time.Instant;
 
 /**
  * A stored authenticator app.
+ *
  * @param secret encrypted
  * @param lastStep the 30-second time step of the last accepted code
  * @param failures wrong codes since then

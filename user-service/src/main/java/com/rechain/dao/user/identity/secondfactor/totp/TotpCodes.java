@@ -22,6 +22,7 @@ final class TotpCodes {
 
     /**
      * Finds the time step whose code is {@code typed}.
+     *
      * @param lastStep the step of the last accepted code: codes up to it are refused
      * @return empty if the code is wrong, too old or used
      */

@@ -30,6 +30,7 @@ record TotpSecret(byte[] bytes) {
 
     /**
      * The {@code otpauth} URI that apps read from a QR code.
+     *
      * @param issuer the host of the platform, which the app shows beside the handle
      */
     String uri(String issuer, String handle) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Lets this process add members to a large space without counting them each time, which is slow.
+ *
  * <p>After a count, the process reserves a small share of the free slots for one minute. Other
  * processes do the same, so all shares together must stay below the number of free slots. Near the
  * limit the share is zero, and every join counts the members.
@@ -25,6 +26,7 @@ final class MemberQuota {
 
     /**
      * The free slots that this process may use.
+     *
      * @param most the member limit that the share was computed from
      */
     private record Share(int most, int places, Instant until) {}

@@ -57,6 +57,7 @@ public class RegisterDetails {
     /**
      * Applies changes. The caller has checked that the people belong to the space, and that no
      * change has a {@link MemberDetails#flaw}.
+     *
      * @return the number of people whose details changed
      */
     @Transactional(TxType.MANDATORY)

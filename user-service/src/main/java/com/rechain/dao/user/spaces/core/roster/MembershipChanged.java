@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event that a member's role, weight or state has changed. Its key is the space, so that the
  * events of a space stay in order.
+ *
  * @param joined whether this change made the account a member, other than by founding the space
  * @param before the previous values; null for joins, departures and changes of decimals
  */
@@ -26,6 +27,7 @@ public record MembershipChanged(
 
     /**
      * The member's role and weight before the change.
+     *
      * @param changedBy null if a proposal made the change
      */
     public record Before(

@@ -69,10 +69,11 @@ public class Roster {
 
     /**
      * Admits an account that is not currently a member.
+     *
      * @param weight null for the default: 1, or 0 if people join this space without weight, or if
-     * the account was removed or had weight 0 before
+     *     the account was removed or had weight 0 before
      * @throws ProblemException if the space is closed or full, or if it has reserved a membership
-     * for the account's email address
+     *     for the account's email address
      */
     @Transactional(TxType.MANDATORY)
     public MemberView admit(

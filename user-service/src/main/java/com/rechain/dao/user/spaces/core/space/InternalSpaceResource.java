@@ -33,6 +33,7 @@ public class InternalSpaceResource {
 
     /**
      * The fields of a space that other services need.
+     *
      * @param closedReason why the space is closed; null if it is open
      * @param logo the key of a picture; null if there is none
      * @param cover the key of a picture; null if there is none

@@ -14,6 +14,7 @@ public interface SpaceWeights {
 
     /**
      * Converts all weights of a space in the current transaction, preserving their amounts.
+     *
      * @throws ProblemException with the cause, if that is not possible
      */
     void change(UUID spaceId, WeightScale from, WeightScale to, UUID editor);

@@ -12,6 +12,7 @@ import java.util.Map;
 public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating delegating) {
     /**
      * How much participation a vote needs.
+     *
      * @param members true to count members, false to count weight
      * @param percent the required share of all members or all weight, at least 1
      */
@@ -56,6 +57,7 @@ public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating
 
     /**
      * The voting rules, with an option for quorums that count members.
+     *
      * @param countRepresented whether such a quorum counts members whose weight a delegate has cast
      */
     public Map<String, Object> rules(boolean countRepresented) {

@@ -38,7 +38,9 @@ final class InvitationWeightRows {
         Sql update =
                 addedDecimals > 0
                         ? Sql.of(MULTIPLY)
-                                .with(BigInteger.TEN.pow(WeightScale.MAX_DIGITS - addedDecimals), factor)
+                                .with(
+                                        BigInteger.TEN.pow(WeightScale.MAX_DIGITS - addedDecimals),
+                                        factor)
                         : Sql.of(DIVIDE).with(factor, factor);
         return update.with(rescaling.spaceId()).update(connection);
     }

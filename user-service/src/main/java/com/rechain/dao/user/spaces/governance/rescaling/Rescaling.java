@@ -17,6 +17,7 @@ record Rescaling(UUID spaceId, WeightScale from, int to, Instant effectiveAt) {
 
     /**
      * Builds the error for a weight that does not fit the new decimals.
+     *
      * @param holder a machine-readable location of the weight: member, invitation or settings
      * @param subject a description of the weight, as the subject of the error message
      */

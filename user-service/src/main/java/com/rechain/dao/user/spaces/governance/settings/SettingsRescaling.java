@@ -26,6 +26,7 @@ public class SettingsRescaling {
 
     /**
      * Adds a converted version if the settings have amounts. Needs the roster lock.
+     *
      * @return the field that the new decimals cannot hold; empty if all fit
      */
     public Optional<String> convert(UUID spaceId, int from, int to, UUID editor, Instant now) {

@@ -103,7 +103,8 @@ public class SettingsService {
             return new SettingsOutcome.Stale();
         }
         Settings whole = space.kind().select(policies).fillOmitted(current.settings(), wanted);
-        return checkAndApply(current, whole, valid -> store(current, valid, Author.person(editor, now)));
+        return checkAndApply(
+                current, whole, valid -> store(current, valid, Author.person(editor, now)));
     }
 
     /** Checks the merge patch {@code changes} without setting anything. */

@@ -95,6 +95,7 @@ public class AddresslessMembers {
 
     /**
      * Creates an account and admits it. Needs the roster lock, which supplies {@code now}.
+     *
      * @throws ProblemException if the space is closed or full
      */
     @Transactional(TxType.MANDATORY)
@@ -132,7 +133,8 @@ public class AddresslessMembers {
         UUID spaceId = access.require(key, editorId).space().id();
         Instant now = ledger.lockExisting(spaceId);
         KnownPerson before = require(spaceId, accountId);
-        boolean addressChanges = !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
+        boolean addressChanges =
+                !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
         if (addressChanges) {
             requireShareable(spaceId, wanted.sharedAddress(), now);
             endMailedLinks(accountId, now);
@@ -142,7 +144,9 @@ public class AddresslessMembers {
             logStep(spaceId, accountId, Step.RENAMED, editorId, now);
         }
         accounts.correct(
-                accountId, wanted.name(), addressChanges ? wanted.sharedAddress() : before.address());
+                accountId,
+                wanted.name(),
+                addressChanges ? wanted.sharedAddress() : before.address());
     }
 
     /** Closes the account of a current or former member, who cannot sign in to close it. */
@@ -168,6 +172,7 @@ public class AddresslessMembers {
 
     /**
      * Changes or removes the email address of a current member. Needs the roster lock.
+     *
      * @return the member's name
      */
     @Transactional(TxType.MANDATORY)

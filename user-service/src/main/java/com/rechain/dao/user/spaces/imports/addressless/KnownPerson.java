@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member, a former member without an email address, or an invitee of a space.
+ *
  * @param id the id of the account or the invitation
  * @param name empty if an invitation has none
  * @param address the confirmed, invited or shared email address

@@ -70,7 +70,8 @@ final class ListMatches {
         // An invitee admitted at a meeting's desk is addressless but still matches by email.
         addressless.stream()
                 .filter(person -> present.containsKey(person.id()))
-                .forEach(person -> recordMatch(Objects.requireNonNull(present.get(person.id())), person));
+                .forEach(person ->
+                        recordMatch(Objects.requireNonNull(present.get(person.id())), person));
         unknown.sort(Comparator.comparingInt(line -> line.row().index()));
         matchAll();
         known.forEach((line, person) -> present.put(person.id(), line));
@@ -140,7 +141,8 @@ final class ListMatches {
                 likeness::number,
                 likeness::number,
                 (line, person) ->
-                        likeness.confirmSamePerson(line, person, likeness.commonWords(line, person) > 0));
+                        likeness.confirmSamePerson(
+                                line, person, likeness.commonWords(line, person) > 0));
         matchByName((line, person) -> likeness.confirmSamePerson(line, person, false));
     }
 

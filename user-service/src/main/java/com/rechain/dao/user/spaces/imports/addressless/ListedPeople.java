@@ -29,6 +29,7 @@ public final class ListedPeople {
 
     /**
      * The line of an existing member without an email address.
+     *
      * @param newName the line's name if it differs and the member number matches; otherwise null
      */
     public record Member(ListLine line, UUID id, @Nullable String newName) {}

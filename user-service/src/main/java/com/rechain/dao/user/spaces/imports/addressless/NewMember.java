@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A person who becomes a member without an email address.
+ *
  * @param weight null for the space's default weight
  */
 public record NewMember(

@@ -95,7 +95,8 @@ final class BodyReader {
 
     private Optional<PersonCell> person(Row row) {
         return people.computeIfAbsent(
-                row.cell(meanings.index(personColumn)), cell -> PersonCell.read(personColumn.kind(), cell));
+                row.cell(meanings.index(personColumn)),
+                cell -> PersonCell.read(personColumn.kind(), cell));
     }
 
     private PersonCell withoutAddress(Row row) {

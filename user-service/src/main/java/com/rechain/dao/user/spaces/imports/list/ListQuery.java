@@ -114,6 +114,7 @@ public class ListQuery {
 
     /**
      * Parses the query parameters.
+     *
      * @param type the Content-Type, whose charset is used if there is no {@code encoding}
      * @throws ProblemException {@code malformed-request} for a value that is not valid
      */

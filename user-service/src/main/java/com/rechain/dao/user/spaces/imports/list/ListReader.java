@@ -64,6 +64,7 @@ public final class ListReader {
 
     /**
      * Reads {@code content}. Errors in rows and open questions are part of the result.
+     *
      * @param today used to decide whether a leaving date has passed
      * @throws ProblemException if the file cannot be read at all, or is too large
      */
@@ -81,7 +82,8 @@ public final class ListReader {
             List<String> sheets = file.sheetsWithPeople();
             if (sheets.size() > 1) {
                 String best = file.suggestedSheet();
-                questions.add(Questions.sheet(sheets).withAnswers(best, options.guess() ? best : null));
+                questions.add(
+                        Questions.sheet(sheets).withAnswers(best, options.guess() ? best : null));
                 if (options.guess() && !best.equals(sheets.getFirst())) {
                     file = ListFiles.read(content, null, best);
                 }
@@ -124,7 +126,8 @@ public final class ListReader {
         for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
             ColumnChoice taken = options.guess() ? doubt.suggested() : doubt.taken();
             questions.add(
-                    Questions.column(doubt.choices(), columns).withAnswers(doubt.suggested(), taken));
+                    Questions.column(doubt.choices(), columns)
+                            .withAnswers(doubt.suggested(), taken));
             if (options.guess()) {
                 chosen.add(doubt.suggested());
                 return settleColumns(meanings(chosen), chosen, questions);
@@ -134,7 +137,8 @@ public final class ListReader {
     }
 
     private ColumnMeanings meanings(List<ColumnChoice> chosen) {
-        ColumnGuess guess = new ColumnGuess(columns, chosen, Objects.toString(spaceScale.unit(), ""));
+        ColumnGuess guess =
+                new ColumnGuess(columns, chosen, Objects.toString(spaceScale.unit(), ""));
         ColumnMeanings found =
                 purpose == ListPurpose.WEIGHTS
                         ? guess.forWeights(options.addressless())

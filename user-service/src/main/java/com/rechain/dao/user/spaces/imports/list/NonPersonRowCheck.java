@@ -99,9 +99,12 @@ final class NonPersonRowCheck {
             } else if (people.isAddressless(row) && mayBeHeader(row)) {
                 doubts.add(doubt("title", row, header != null && hasTypicalName(row)));
             } else if (people.isAddressless(row)
-                    && (hasOnlyName(row) || !hasTypicalName(row) || row.count() < fewestCells - 1)) {
+                    && (hasOnlyName(row)
+                            || !hasTypicalName(row)
+                            || row.count() < fewestCells - 1)) {
                 boolean hasWeight = weights.amount(row).filter(one -> one.signum() > 0).isPresent();
-                doubts.add(doubt("title", row, hasTypicalName(row) || hasDetails(row) || hasWeight));
+                doubts.add(
+                        doubt("title", row, hasTypicalName(row) || hasDetails(row) || hasWeight));
             }
         }
         // If later groups have a heading, treat a name-only first row as a heading too.

@@ -71,7 +71,12 @@ public final class PeopleList {
             int number = column.index() + 1;
             this.columns.add(
                     new ColumnView(
-                            number, header, meaning, column.example(), column.caption(), column.isHidden()));
+                            number,
+                            header,
+                            meaning,
+                            column.example(),
+                            column.caption(),
+                            column.isHidden()));
         }
     }
 
@@ -166,7 +171,9 @@ public final class PeopleList {
 
     /** Makes a line refer to an account by its id. */
     public void identify(ListLine line, UUID accountId) {
-        add(line.withPerson(new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
+        add(
+                line.withPerson(
+                        new PersonReference(PersonReference.Kind.USER_ID, accountId.toString())));
     }
 
     public boolean readsAddressless() {
@@ -228,8 +235,9 @@ public final class PeopleList {
 
     /**
      * Checks that the list can be imported.
+     *
      * @throws ProblemException {@code malformed-request}, with the open questions or else the
-     * errors
+     *     errors
      */
     public void requireUsable() {
         List<FieldError> open =

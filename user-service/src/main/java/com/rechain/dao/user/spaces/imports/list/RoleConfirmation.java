@@ -24,7 +24,8 @@ final class RoleConfirmation {
     }
 
     /** Whether the CSV follows the API documentation, which counts as confirming its roles. */
-    private static boolean isWrittenForTheApi(PeopleList list, int column, List<ListLine> elevated) {
+    private static boolean isWrittenForTheApi(
+            PeopleList list, int column, List<ListLine> elevated) {
         if (list.file().format() != ListFormat.CSV || !isDocumented(list.columns().get(column))) {
             return false;
         }

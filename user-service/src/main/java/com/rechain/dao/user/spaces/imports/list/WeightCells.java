@@ -81,7 +81,8 @@ final class WeightCells {
                 computed.numbers().get(column) && rows.stream().noneMatch(this::roundsToZero);
         boolean taken = best && list.options().guess();
         String place = list.file().format().place(computed.number());
-        list.ask(Questions.rounded(place, exact, rounded(computed, exact)).withAnswers(best, taken));
+        list.ask(
+                Questions.rounded(place, exact, rounded(computed, exact)).withAnswers(best, taken));
         return taken;
     }
 

@@ -37,6 +37,7 @@ final class RosterLookup {
 
     /**
      * A member that was found, with the current weight.
+     *
      * @param confirmed whether the member has verified the account's email address
      */
     record Found(UUID accountId, String name, SpaceRole role, Weight weight, boolean confirmed) {}

@@ -100,7 +100,10 @@ public class WeightImportService {
 
     /** Finds the members among the people. Their weights are scaled up by the extra decimals. */
     public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int extraDecimals) {
-        return members(editor, people.stream().map(id -> line(id, Weight.ZERO)).toList(), extraDecimals)
+        return members(
+                        editor,
+                        people.stream().map(id -> line(id, Weight.ZERO)).toList(),
+                        extraDecimals)
                 .values()
                 .stream()
                 .collect(
@@ -203,7 +206,8 @@ public class WeightImportService {
     private List<Assignment> check(Editor editor, PeopleList list) {
         List<ListLine> read = list.lines();
         List<WeightLine> lines = lines(list, editor.space());
-        int extraDecimals = list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
+        int extraDecimals =
+                list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
         return WeightChecks.check(
                 lines,
                 members(editor, lines, extraDecimals),
@@ -212,7 +216,8 @@ public class WeightImportService {
     }
 
     /** Finds the members that the lines name, with weights scaled up by the extra decimals. */
-    private Map<PersonReference, Found> members(Editor editor, List<WeightLine> lines, int extraDecimals) {
+    private Map<PersonReference, Found> members(
+            Editor editor, List<WeightLine> lines, int extraDecimals) {
         Map<PersonReference, Found> members =
                 primary.call(c -> RosterLookup.find(c, editor.space().id(), lines));
         BigInteger factor = BigInteger.TEN.pow(extraDecimals);

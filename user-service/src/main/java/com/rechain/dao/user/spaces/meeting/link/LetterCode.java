@@ -30,7 +30,10 @@ record LetterCode(String symbols) {
     static Optional<LetterCode> parse(String typed) {
         String plain = Normalizer.normalize(typed, Normalizer.Form.NFKD).toUpperCase(Locale.ROOT);
         String symbols =
-                text(plain.codePoints().filter(Character::isLetterOrDigit).map(LetterCode::normalizeSymbol));
+                text(
+                        plain.codePoints()
+                                .filter(Character::isLetterOrDigit)
+                                .map(LetterCode::normalizeSymbol));
         return FORM.matcher(symbols).matches()
                 ? Optional.of(new LetterCode(symbols))
                 : Optional.empty();

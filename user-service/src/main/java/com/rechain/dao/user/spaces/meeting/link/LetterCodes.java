@@ -62,6 +62,7 @@ public class LetterCodes {
 
     /**
      * A summary of the codes issued to one member.
+     *
      * @param issuedAt when the newest was issued
      * @param isUsed whether any of them was used
      */
@@ -131,7 +132,8 @@ public class LetterCodes {
     }
 
     /** Revokes the codes of these members, and returns the members who had one. */
-    private Set<UUID> revokeOldCodes(UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
+    private Set<UUID> revokeOldCodes(
+            UUID meetingId, Set<UUID> members, boolean reprint, Instant now) {
         List<Key> old =
                 primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()
                         .map(StoredCode::key)

@@ -46,7 +46,8 @@ public class InternalRegisterResource {
     @Operation(hidden = true)
     public Response page(
             @PathParam("spaceId") UUID spaceId, @QueryParam("after") @Nullable UUID after) {
-        return Response.ok(register.pageAfter(spaceId, after == null ? Ids.BEFORE_ALL : after)).build();
+        return Response.ok(register.pageAfter(spaceId, after == null ? Ids.BEFORE_ALL : after))
+                .build();
     }
 
     @POST

@@ -31,7 +31,8 @@ class InvitationExtension {
                     .formatted(KeptMemberships.IS_KEEPING);
     private static final String EXTEND_LINKS =
             "UPDATE mail_link SET expires_at = ? WHERE used_at IS NULL AND revoked_at IS NULL AND subject_id IN ";
-    private static final String EXTEND_INVITATIONS = "UPDATE invitation SET expires_at = ? WHERE id IN ";
+    private static final String EXTEND_INVITATIONS =
+            "UPDATE invitation SET expires_at = ? WHERE id IN ";
 
     private final WeightLedger ledger;
     private final Primary primary;
@@ -46,7 +47,8 @@ class InvitationExtension {
         Instant now = ledger.lockExisting(meeting.spaceId());
         Instant until =
                 Collections.max(List.of(meeting.details().endsAt(), now)).plus(AFTER_THE_END);
-        primary.call(Sql.of(EXTEND_FUTURE_INVITATIONS).with(until, meeting.spaceId(), until)::update);
+        primary.call(
+                Sql.of(EXTEND_FUTURE_INVITATIONS).with(until, meeting.spaceId(), until)::update);
         primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(ids -> {

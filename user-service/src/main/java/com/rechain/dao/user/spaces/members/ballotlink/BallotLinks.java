@@ -53,7 +53,8 @@ public class BallotLinks {
         Instant now = clock.instant();
         Map<UUID, String> paths = new HashMap<>();
         List<Recipient> added = new ArrayList<>();
-        for (Recipient one : rows.recipients(spaceId, accountIds, now.plus(MIN_REMAINING_LIFETIME), isAllowed)) {
+        for (Recipient one :
+                rows.recipients(spaceId, accountIds, now.plus(MIN_REMAINING_LIFETIME), isAllowed)) {
             UUID linkId = one.linkId();
             if (linkId == null) {
                 linkId = Ids.next();

@@ -60,6 +60,7 @@ public class VoteClient {
     /**
      * Finds the number of a proposal that has weight amounts and still needs an electorate, which
      * prevents a change of decimals.
+     *
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {
@@ -73,6 +74,7 @@ public class VoteClient {
 
     /**
      * Finds a meeting of the space, including drafts.
+     *
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Meeting> meeting(UUID spaceId, UUID meetingId) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored invitation.
+ *
  * @param state the stored state; {@link #stateAt} also accounts for expiry
  * @param uses how many people have joined by it, if it is an open link
  * @param invitedBy the id of the owner, admin or proposal that sent it

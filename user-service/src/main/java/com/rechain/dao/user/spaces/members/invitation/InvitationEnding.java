@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How to close an invitation that was neither answered nor revoked.
+ *
  * @param answeredBy the invited account, if the state is ACCEPTED or DECLINED
  */
 public record InvitationEnding(

@@ -32,6 +32,7 @@ public class InvitationMailStates {
 
     /**
      * Records the state of the mails with these links. Skips unknown and revoked links.
+     *
      * @param state the name of a {@link MailProblem}, or {@code SENT}
      */
     public void report(String state, List<UUID> linkIds) {

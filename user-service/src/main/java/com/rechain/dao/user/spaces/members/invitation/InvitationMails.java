@@ -106,6 +106,7 @@ public class InvitationMails implements InvitationResender {
 
     /**
      * Creates the accept link for the mail to an invited account.
+     *
      * @return the link's id; empty if the account has no confirmed email address
      */
     Optional<UUID> createLink(Invitation invitation, UUID accountId) {

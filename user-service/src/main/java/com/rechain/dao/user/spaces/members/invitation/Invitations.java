@@ -71,6 +71,7 @@ public class Invitations implements AccountClosingStep {
 
     /**
      * Stores and sends a new invitation. The caller checks the space's limits.
+     *
      * @param waiting the same person's pending invitation, which is revoked; null if none
      */
     @Transactional(TxType.MANDATORY)
@@ -164,7 +165,13 @@ public class Invitations implements AccountClosingStep {
     public void keepFor(
             UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
         Invitation sent =
-                replace(null, spaceId, to, offer, outlastingMeetings(spaceId, DEFAULT_LIFETIME), inviter);
+                replace(
+                        null,
+                        spaceId,
+                        to,
+                        offer,
+                        outlastingMeetings(spaceId, DEFAULT_LIFETIME),
+                        inviter);
         // Close it at its creation time, so no electorate counts it beside the member.
         primary.call(c ->
                 InvitationRows.close(

@@ -9,6 +9,7 @@ public sealed interface Invitee {
 
     /**
      * The owner of an email address.
+     *
      * @param text the address as it was written
      * @param mailbox the normalized address
      */

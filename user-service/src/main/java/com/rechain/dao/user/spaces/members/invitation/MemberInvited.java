@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The event that an account was invited to a space. Its key is the space. People who are invited by
  * email address get a mail instead.
+ *
  * @param linkId the accept link for the mail; null if the account has no confirmed address
  */
 record MemberInvited(

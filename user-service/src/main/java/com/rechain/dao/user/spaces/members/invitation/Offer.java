@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The role, weight and message that an invitation offers.
+ *
  * @param weight null for the space's default weight
  * @param message a few words for the person; may be empty
  * @param name the person's name; only for an invitation by email address

@@ -45,6 +45,7 @@ class MemberAdditions {
 
     /**
      * Adds or invites an account that is not a member.
+     *
      * @param weight null for the space's default weight
      */
     @Transactional(TxType.MANDATORY)

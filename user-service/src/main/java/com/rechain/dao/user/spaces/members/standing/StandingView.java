@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An account's current relationship to a space.
+ *
  * @param role null unless it is a member
  * @param seesSpace whether it is a member, or the space is not private
  * @param requesting whether it has a pending request to join

@@ -48,6 +48,7 @@ class RegisterData implements PersonalData, AccountClosingStep {
 
     /**
      * The entry in the register of one space.
+     *
      * @param id the id of the account, or of an invitation
      */
     record OwnEntry(

@@ -18,7 +18,8 @@ import java.util.UUID;
 class TextErasure implements AccountClosingStep {
     private static final String ERASE_MESSAGES =
             "UPDATE invitation SET message = '' WHERE invited_by = ? AND message <> ''";
-    private static final String ERASE_REASONS = "UPDATE removal SET reason = '' WHERE account_id = ?";
+    private static final String ERASE_REASONS =
+            "UPDATE removal SET reason = '' WHERE account_id = ?";
     private static final String RESPONSES =
             "SELECT scope_id, caller_id, request_key FROM idempotency_key WHERE caller_id = ?";
     // A registration has no caller id, so its response is found by its location.

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A delegation that has not expired, and whose delegator and delegate are still members. A narrower
  * one of the same delegator may take precedence.
+ *
  * @param weight the delegator's own weight at the queried instant
  */
 public record LiveDelegation(

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A page of an electorate, by user id.
+ *
  * @param next the {@code after} of the next page; null on the last one. A page before the last can
- * have fewer entries than the limit, even none.
+ *     have fewer entries than the limit, even none.
  * @param weightDecimals the decimals that the weights had at that instant
  * @param hasDelegations false if the space has never had a delegation
  */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that proposal-service needs to decide whether a user may publish a proposal.
+ *
  * @param role null if the user is not a member
  * @param weight null if the settings require no weight of this user
  * @param refusedChanges the changes of settings that would be refused now
@@ -34,6 +35,7 @@ public record PublishingFacts(
 
     /**
      * A change that would be refused.
+     *
      * @param index the position in {@link PublishingQuestion#changes}, counted from 0
      * @param why a human-readable reason
      */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks whether {@code userId} may publish a proposal.
+ *
  * @param before the author's weight is read immediately before this instant
  * @param changes the changes of settings that the proposal contains
  * @param secret whether the proposal asks for a secret vote

@@ -62,7 +62,8 @@ public class ElectorateFreezer {
         this.primary = primary;
         this.sources = new PerKind<>(sources, members);
         this.boxes = boxes;
-        this.writerContext = new ElectorateWriter.Context(primary, outbox, elections, config, clock);
+        this.writerContext =
+                new ElectorateWriter.Context(primary, outbox, elections, config, clock);
         this.config = config;
         this.backoff = new ExponentialBackoff(config.firstPause(), config.longestPause());
         this.metrics = metrics;

@@ -79,7 +79,8 @@ final class ElectorateWriter implements ElectorateSink {
                 (connection, chunk) -> FrozenInviteeRows.insert(connection, proposalId, chunk));
         boolean secret = box.rules().isSecret();
         Optional<Failure> failure = secret ? checkSecretVote() : Optional.empty();
-        return failure.or(() -> finish(weights, source, listed, secret ? prepareElection() : _ -> 0));
+        return failure.or(
+                () -> finish(weights, source, listed, secret ? prepareElection() : _ -> 0));
     }
 
     /** Deletes the rows of all attempts, and cancels the vote. */

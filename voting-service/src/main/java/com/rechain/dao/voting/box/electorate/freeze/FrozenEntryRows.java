@@ -62,6 +62,7 @@ final class FrozenEntryRows {
 
     /**
      * Marks the electorate as READY and releases the lease.
+     *
      * @throws LeaseLostException if the lease is lost
      */
     static int markReady(

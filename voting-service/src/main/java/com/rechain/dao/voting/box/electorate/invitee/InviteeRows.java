@@ -61,8 +61,9 @@ public final class InviteeRows {
 
     /**
      * An invitee of an open vote.
+     *
      * @param isReaddressed whether the invitation's mail address was corrected. A correction ends
-     * an invitation, so it must have happened after the vote started
+     *     an invitation, so it must have happened after the vote started
      */
     record Invitee(
             UUID proposalId, UUID spaceId, UUID id, boolean isClaimed, boolean isReaddressed) {}

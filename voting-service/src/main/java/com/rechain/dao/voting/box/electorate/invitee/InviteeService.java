@@ -75,6 +75,7 @@ public class InviteeService {
 
     /**
      * Admits every invitee who has accepted into this vote, so that its voter list is complete.
+     *
      * @throws RuntimeException if user-service does not answer
      */
     public void admitAll(Box box) {

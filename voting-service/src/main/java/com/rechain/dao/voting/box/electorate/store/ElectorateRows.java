@@ -44,6 +44,7 @@ public final class ElectorateRows {
 
     /**
      * A voter's entry.
+     *
      * @param delegated whether any voter in the electorate has delegated weight
      */
     public record Entry(Voter voter, boolean delegated, boolean hasBallot) {}

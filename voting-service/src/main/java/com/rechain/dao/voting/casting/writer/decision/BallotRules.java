@@ -22,6 +22,7 @@ public final class BallotRules {
 
     /**
      * Decides whether a ballot is stored, repeats the current one, or is refused.
+     *
      * @param weight the current weight of the voter's electorate entry; null if there is none
      * @param current the voter's current ballot; null if there is none
      */

@@ -13,8 +13,9 @@ import java.util.UUID;
 
 /**
  * The data that a transaction has read and locked before it decides a batch.
+ *
  * @param weights the current weight of each locked entry: the voters, and the delegates who may
- * lose weight to them
+ *     lose weight to them
  * @param current the current ballots of these voters and delegates
  * @param keys the idempotency keys that were used before
  * @param liveFlows by voter, the flows that end when this voter casts a first ballot

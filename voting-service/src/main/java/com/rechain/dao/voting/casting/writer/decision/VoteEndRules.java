@@ -17,6 +17,7 @@ public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {
 
     /**
      * Why the end moves, or empty if it does not. An early end wins over an extension.
+     *
      * @param eligibleAfter the eligibility after the new ballots, including represented voters
      */
     public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligibility eligibleAfter) {

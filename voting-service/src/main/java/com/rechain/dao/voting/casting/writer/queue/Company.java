@@ -11,7 +11,9 @@ final class Company {
     /** A batch of this size waits only while more ballots keep arriving. */
     static final int TARGET_BATCH_SIZE = 4;
 
-    /** Ballots count as frequent if {@link #TARGET_BATCH_SIZE} of them were taken within this time. */
+    /**
+     * Ballots count as frequent if {@link #TARGET_BATCH_SIZE} of them were taken within this time.
+     */
     private static final long FREQUENCY_WINDOW = Duration.ofMillis(500).toNanos();
 
     /** A batch with enough ballots stops waiting after a gap of this length. */
@@ -31,11 +33,14 @@ final class Company {
 
     /** Whether the first ballot of a batch should wait. */
     boolean shouldWait(long now) {
-        return batchesToSkip == 0 && taken >= TARGET_BATCH_SIZE && now - takenAt[(int) (taken % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW;
+        return batchesToSkip == 0
+                && taken >= TARGET_BATCH_SIZE
+                && now - takenAt[(int) (taken % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW;
     }
 
     /**
      * The nanoseconds that a batch waits for its next ballot.
+     *
      * @param age the nanoseconds since the batch began
      * @param maxAge the age up to which it may wait
      */
@@ -47,6 +52,7 @@ final class Company {
 
     /**
      * Records a batch, and updates the backoff.
+     *
      * @param hasWaited the result of {@link #shouldWait} for this batch
      */
     void recordBatch(int ballots, boolean hasWaited, long now) {

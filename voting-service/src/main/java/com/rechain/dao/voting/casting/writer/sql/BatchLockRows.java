@@ -62,7 +62,8 @@ final class BatchLockRows {
     private BatchLockRows() {}
 
     /** Begins the transaction, takes the locks and reads the facts. */
-    static BatchFacts beginAndLock(Connection connection, List<SubmittedBallot> casts) throws SQLException {
+    static BatchFacts beginAndLock(Connection connection, List<SubmittedBallot> casts)
+            throws SQLException {
         SortedSet<BallotKey> keys = new TreeSet<>();
         SortedSet<UUID> proposals = new TreeSet<>();
         for (SubmittedBallot cast : casts) {

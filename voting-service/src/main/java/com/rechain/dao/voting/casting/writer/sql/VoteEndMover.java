@@ -55,6 +55,7 @@ final class VoteEndMover {
 
     /**
      * Moves the end of each vote where {@code plan} requires it, and writes the events.
+     *
      * @return the new ends; the batch must be planned again with them
      */
     Map<UUID, Instant> moveEnds(BatchPlan plan, Instant now) throws SQLException {

@@ -94,7 +94,8 @@ class AuditContents {
                 views(
                         rows.stream()
                                 .filter(row ->
-                                        row.meetingId() == null || !listedMeetingIds.contains(row.meetingId()))
+                                        row.meetingId() == null
+                                                || !listedMeetingIds.contains(row.meetingId()))
                                 .toList()),
                 found.size() <= MAX_VOTES);
     }

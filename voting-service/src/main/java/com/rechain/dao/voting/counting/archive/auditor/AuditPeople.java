@@ -50,7 +50,8 @@ public class AuditPeople {
 
     /** The names by the ids of accounts or invitations. */
     Map<UUID, AuditedName> names(UUID spaceId, Collection<UUID> ids) {
-        return callService(() -> BulkCalls.of(ids, some -> users.names(spaceId, new IdsRequest(some))))
+        return callService(
+                        () -> BulkCalls.of(ids, some -> users.names(spaceId, new IdsRequest(some))))
                 .stream()
                 .collect(
                         Collectors.toMap(

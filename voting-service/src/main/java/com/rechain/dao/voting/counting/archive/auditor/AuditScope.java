@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a space that an auditor's link covers.
+ *
  * @param id the id of the vote or the meeting; a period has an id of its own
  * @param period null unless the kind is PERIOD
  * @param showsNames false for a legacy link, which reads only the archive

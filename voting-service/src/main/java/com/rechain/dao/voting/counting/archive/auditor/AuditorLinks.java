@@ -54,6 +54,7 @@ class AuditorLinks {
 
     /**
      * A link that has not expired.
+     *
      * @param title the title of its vote; null for other scopes, or if the box has no title
      */
     record Link(AuditScope scope, Instant expiresAt, @Nullable String title) {}

@@ -35,6 +35,7 @@ public final class JournalChange {
 
     /**
      * Starts the change of one request.
+     *
      * @param heldAt when it happened, if the entry is backdated
      * @param ends the end of each ended vote; needed only with {@code heldAt} or for an undo
      */

@@ -59,6 +59,7 @@ record MemberJournal(UUID memberId, Journal journal) {
     /**
      * The check-outs to add wherever the member is still checked in when one of their proxies
      * starts. Giving a proxy implies leaving, but a later entry can break that.
+     *
      * @param cause the line from which the officers and the time of entry are copied
      */
     List<JournalLine> missingDepartures(JournalLine cause) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that a proxy holder never has too many proxies, and never gives a proxy while holding one.
  * It compares periods, so the order of the entries does not matter.
+ *
  * @param limit the maximum number of proxies per holder; null for no limit
  * @param lines the journal lines of all members
  */

@@ -24,7 +24,9 @@ final class Undo {
     private final DeskAct act;
     private final List<DeskAct> later;
 
-    /** @param number the number of any entry of the act; the act must not be undone yet */
+    /**
+     * @param number the number of any entry of the act; the act must not be undone yet
+     */
     Undo(DeskState desk, int number) {
         this.desk = desk;
         List<DeskAct> acts = DeskAct.allOf(desk);
@@ -158,7 +160,9 @@ final class Undo {
                 desk.entries().stream()
                         .filter(entry -> entry.memberId().equals(act.memberId()))
                         .filter(entry ->
-                                !entry.isPending() && desk.isStanding(entry) && !undone.contains(entry))
+                                !entry.isPending()
+                                        && desk.isStanding(entry)
+                                        && !undone.contains(entry))
                         .map(JournalEntry::line));
     }
 }

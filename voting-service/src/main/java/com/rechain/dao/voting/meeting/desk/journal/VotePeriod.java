@@ -18,6 +18,7 @@ public record VotePeriod(Instant start, Instant end) {
     /**
      * The periods of all votes that have begun, except canceled ones. None for a postal meeting,
      * whose journal closes before its votes begin.
+     *
      * @param ends the end of each vote known to have ended; the others can still be extended
      */
     static List<VotePeriod> allOf(FloorState floor, Map<UUID, Instant> ends) {

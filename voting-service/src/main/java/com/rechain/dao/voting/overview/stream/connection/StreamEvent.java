@@ -5,10 +5,11 @@ import io.vertx.core.buffer.Buffer;
 
 /**
  * A server-sent event. It is encoded once, and all streams share its bytes.
+ *
  * @param id a hash of the content, so it is the same on all instances
  * @param number increases with each event of this process
  * @param version the event includes every commit before this instant, in microseconds on the
- * primary's clock
+ *     primary's clock
  * @param bytes the whole event, never changed
  * @param isLast whether the vote or the meeting is over, so that no event follows
  */

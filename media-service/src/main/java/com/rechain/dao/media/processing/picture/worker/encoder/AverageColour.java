@@ -6,6 +6,7 @@ public final class AverageColour {
 
     /**
      * The average colour as six hexadecimal digits.
+     *
      * @param pixels interleaved red, green and blue values
      */
     public static String of(byte[] pixels) {

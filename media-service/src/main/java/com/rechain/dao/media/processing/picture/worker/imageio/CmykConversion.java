@@ -6,6 +6,7 @@ final class CmykConversion {
 
     /**
      * Converts to RGB with the naive formula, without a colour profile.
+     *
      * @param inks the CMYK values of the pixels
      */
     static PixelBuffer toRgb(PixelBuffer inks) {

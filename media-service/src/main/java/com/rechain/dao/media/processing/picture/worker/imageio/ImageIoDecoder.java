@@ -30,6 +30,7 @@ final class ImageIoDecoder {
 
     /**
      * Decodes a picture.
+     *
      * @param target the size to shrink to, before the picture is turned upright
      */
     static PixelBuffer decode(FileType type, byte[] received, PictureSize target) {
@@ -52,7 +53,10 @@ final class ImageIoDecoder {
     }
 
     private static PixelBuffer read(
-            ImageReader reader, FileType type, PictureSize target, Optional<ColorSpace> profileSpace)
+            ImageReader reader,
+            FileType type,
+            PictureSize target,
+            Optional<ColorSpace> profileSpace)
             throws IOException {
         ImageReadParam param = reader.getDefaultReadParam();
         double excess = (double) reader.getWidth(0) * reader.getHeight(0) / MAX_PIXELS;
@@ -79,7 +83,10 @@ final class ImageIoDecoder {
                     new Rectangle(0, top, reader.getWidth(0), height * (i + 1) / strips - top));
             int rows = target.height() * (i + 1) / strips - target.height() * i / strips;
             PixelBuffer strip =
-                    shrink(reader.read(0, param), new PictureSize(target.width(), rows), profileSpace);
+                    shrink(
+                            reader.read(0, param),
+                            new PictureSize(target.width(), rows),
+                            profileSpace);
             values.write(strip.values());
             bands = strip.bands();
         }

@@ -6,6 +6,7 @@ import java.awt.image.Raster;
 
 /**
  * A picture as raw samples, for {@link ImageIoEncoder}.
+ *
  * @param bands the samples per pixel: grey or RGB, each with optional alpha, or CMYK
  * @param values from 0 to 255, pixel by pixel
  */

@@ -44,6 +44,7 @@ public final class NativeLibrary {
 
     /**
      * Calls a function that returns an {@code int}.
+     *
      * @param fixed the number of fixed parameters; the other arguments are variadic
      * @param arguments integers, longs, doubles and pointers
      */

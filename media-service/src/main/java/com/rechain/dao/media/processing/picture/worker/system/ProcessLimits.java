@@ -25,6 +25,7 @@ public final class ProcessLimits {
 
     /**
      * Lowers the priority of this thread and of those started later, so that voting comes first.
+     *
      * <p>Linux may divide processor time between sessions first, so this process gets a session of
      * its own with the same low priority.
      */

@@ -32,6 +32,7 @@ final class VipsDecoder {
 
     /**
      * Decodes the picture, without its metadata.
+     *
      * @param whole the picture's full size
      * @param target the size to shrink to
      */
@@ -79,7 +80,8 @@ final class VipsDecoder {
     }
 
     /** Adds a profile built from a PNG's gAMA and cHRM chunks, which libvips ignores. */
-    private static VipsImage withPngGammaProfile(VipsImage picture, MemorySegment file, FileType type) {
+    private static VipsImage withPngGammaProfile(
+            VipsImage picture, MemorySegment file, FileType type) {
         return Optional.of(file.asByteBuffer())
                 .filter(content -> type == FileType.PNG)
                 .flatMap(ColourProfile::ofPngGamma)
@@ -111,7 +113,8 @@ final class VipsDecoder {
     }
 
     /** Applies an operation and closes its input. */
-    private static VipsImage applyAndClose(VipsImage picture, Function<VipsImage, VipsImage> operation) {
+    private static VipsImage applyAndClose(
+            VipsImage picture, Function<VipsImage, VipsImage> operation) {
         try (picture) {
             return operation.apply(picture);
         }

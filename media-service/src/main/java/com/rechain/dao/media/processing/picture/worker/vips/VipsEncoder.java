@@ -65,7 +65,8 @@ public final class VipsEncoder implements Encoder {
 
     @Override
     public String name() {
-        return "libvips " + vips.callForPointer("vips_version_string", 0).reinterpret(64).getString(0);
+        return "libvips "
+                + vips.callForPointer("vips_version_string", 0).reinterpret(64).getString(0);
     }
 
     @Override

@@ -46,7 +46,8 @@ final class VipsImage implements AutoCloseable {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, values);
             Object[] arguments = {bytes, bytes.byteSize(), values.length / 3, 1, 3, UNSIGNED_BYTES};
-            return image(vips, vips.callForPointer("vips_image_new_from_memory_copy", 6, arguments));
+            return image(
+                    vips, vips.callForPointer("vips_image_new_from_memory_copy", 6, arguments));
         }
     }
 
@@ -116,7 +117,8 @@ final class VipsImage implements AutoCloseable {
 
     /** Converts to sRGB from the embedded profile, or else from {@code fallbackProfile}. */
     VipsImage convertedToSrgb(String fallbackProfile) {
-        return apply("vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", fallbackProfile);
+        return apply(
+                "vips_icc_transform", 3, "srgb", "embedded", 1, "input_profile", fallbackProfile);
     }
 
     VipsImage upright() {
@@ -187,7 +189,8 @@ final class VipsImage implements AutoCloseable {
     byte[] pixels() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment length = arena.allocate(JAVA_LONG);
-            MemorySegment bytes = vips.callForPointer("vips_image_write_to_memory", 2, image, length);
+            MemorySegment bytes =
+                    vips.callForPointer("vips_image_write_to_memory", 2, image, length);
             check(vips, bytes.address() == 0 ? -1 : 0);
             return copyAndFree(bytes, length.get(JAVA_LONG, 0));
         }
@@ -228,7 +231,8 @@ final class VipsImage implements AutoCloseable {
 
     private static void check(NativeLibrary vips, int status) {
         if (status != 0) {
-            String message = vips.callForPointer("vips_error_buffer", 0).reinterpret(4096).getString(0);
+            String message =
+                    vips.callForPointer("vips_error_buffer", 0).reinterpret(4096).getString(0);
             vips.run("vips_error_clear");
             throw new RefusedException(PictureRefusal.DAMAGED, message.strip());
         }

@@ -20,6 +20,7 @@ import org.jboss.logging.Logger;
  * Relays one part of the outbox in batches. Only one instance of a service does this at a time: the
  * one whose transaction has locked the lease row of this part. The others find the row locked and
  * wait.
+ *
  * <p>Events that this process has just committed are sent from memory and without a transaction, if
  * no other events of their aggregates are waiting.
  */
@@ -97,7 +98,12 @@ final class ShardRelay implements Runnable {
                 leaseWasTaken = false;
                 int count = relayDue();
                 if (count < config.batchSize()) {
-                    awaitWork(config.pollEvery().multipliedBy(count < SMALL_BATCH && !leaseWasTaken ? SLOW_POLL_FACTOR : 1));
+                    awaitWork(
+                            config.pollEvery()
+                                    .multipliedBy(
+                                            count < SMALL_BATCH && !leaseWasTaken
+                                                    ? SLOW_POLL_FACTOR
+                                                    : 1));
                 }
             } catch (SQLException | EventSender.NotSent e) {
                 requestPoll();
@@ -117,7 +123,8 @@ final class ShardRelay implements Runnable {
         List<OutboxMessage> messages = new ArrayList<>();
         ownMessages.drainTo(messages);
         boolean mustLook =
-                pollRequested.getAndSet(false) || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
+                pollRequested.getAndSet(false)
+                        || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
         if (!mustLook && (messages.isEmpty() || relayOwn(messages))) {
             return messages.size();
         }

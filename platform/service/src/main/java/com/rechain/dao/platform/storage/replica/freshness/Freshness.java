@@ -66,6 +66,7 @@ public class Freshness {
     /**
      * Reads a cache with the freshness that the current request needs. If the caller's last write
      * is unknown, this forces a load from the primary, unless the primary is down too.
+     *
      * @param read is given the instant up to which its result must include all commits
      */
     public <T> T fromCache(LongFunction<T> read) {

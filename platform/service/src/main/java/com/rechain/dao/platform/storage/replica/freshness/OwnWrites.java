@@ -81,13 +81,15 @@ public class OwnWrites implements AnnouncementListener {
 
     /**
      * Records a write by {@code caller} that was committed before {@code micros}.
+     *
      * @return completes when no instance can serve the caller older data
      */
     public CompletableFuture<?> recordWrite(UUID caller, long micros) {
         inProcess.asMap().merge(caller, micros, Math::max);
         CompletableFuture<Boolean> stored = inRedis.store(caller, micros);
         return announcements.hasPeers()
-                ? CompletableFuture.allOf(stored, announceBatcher.ask(WROTE + caller + " " + micros))
+                ? CompletableFuture.allOf(
+                        stored, announceBatcher.ask(WROTE + caller + " " + micros))
                 : CompletableFuture.completedFuture(true);
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a space to create.
+ *
  * @param template chooses its first settings; null for the default settings
  * @param timeZone the time zone of its votes, if a template is used; null for the founder's
  * @param token the ERC-20 token that gives its weights; null in a member space

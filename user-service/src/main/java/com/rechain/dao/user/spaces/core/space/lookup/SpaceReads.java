@@ -90,7 +90,11 @@ public class SpaceReads {
             case SpaceKey.BySlug(String slug) ->
                     reads.read(
                             required,
-                            c -> Sql.of(BY_SLUG).with(slug).with(viewer).first(c, SpaceReads::view));
+                            c ->
+                                    Sql.of(BY_SLUG)
+                                            .with(slug)
+                                            .with(viewer)
+                                            .first(c, SpaceReads::view));
             case SpaceKey.Invalid() -> new Versioned<>(0, Optional.empty());
         };
     }

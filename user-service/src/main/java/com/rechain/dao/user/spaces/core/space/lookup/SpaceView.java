@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A space in API responses.
+ *
  * @param closed whether an operator of the platform has closed it
  */
 @Schema(name = "Space")

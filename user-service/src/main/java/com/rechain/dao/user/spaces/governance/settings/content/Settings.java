@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The governance settings of a space: its requirements for proposals. A proposal keeps the settings
  * that were valid when it was published.
+ *
  * @param defaultRules the voting rules that differ from the defaults of the voting system. They are
- * valid at least for the basic system, and proposal-service checks them again for the system of
- * each proposal
+ *     valid at least for the basic system, and proposal-service checks them again for the system of
+ *     each proposal
  * @param onlyByProposal whether only proposals can change these settings
  * @param voting null if proposal authors choose the duration and time zone. Null is omitted from
- * the JSON, so the hash of older settings does not change
+ *     the JSON, so the hash of older settings does not change
  * @param token null unless an ERC-20 token gives the weights
  */
 @Schema(name = "SpaceSettings")

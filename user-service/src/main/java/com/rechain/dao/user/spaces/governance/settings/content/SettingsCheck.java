@@ -60,7 +60,9 @@ public class SettingsCheck {
 
     /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
     public Optional<Problem> refuse(UUID spaceId, Settings wanted) {
-        return rules(wanted).or(() -> checkQuorum(spaceId, wanted)).or(() -> checkUsable(spaceId, wanted));
+        return rules(wanted)
+                .or(() -> checkQuorum(spaceId, wanted))
+                .or(() -> checkUsable(spaceId, wanted));
     }
 
     private SettingsPolicy policy(Settings settings) {

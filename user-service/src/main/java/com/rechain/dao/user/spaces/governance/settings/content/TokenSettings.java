@@ -85,7 +85,8 @@ public record TokenSettings(
                 .or(this::malformedAddress);
     }
 
-    private static Optional<FieldError> checkUnchanged(String field, String wanted, String present) {
+    private static Optional<FieldError> checkUnchanged(
+            String field, String wanted, String present) {
         return wanted.equalsIgnoreCase(present)
                 ? Optional.empty()
                 : Optional.of(

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cell parsed as a non-negative number. 1.250 is ambiguous, and 12,5 is not.
+ *
  * @param withPoint its value with a decimal point; null if it cannot be parsed that way
  * @param withComma its value with a decimal comma; null if it cannot be parsed that way
  */
@@ -75,7 +76,8 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
     }
 
     private static Matcher parts(String cell) {
-        return PARTS.matcher(cell.length() > MAX_LENGTH ? "" : toLatinDigits(Cells.withoutSeparator(cell)));
+        return PARTS.matcher(
+                cell.length() > MAX_LENGTH ? "" : toLatinDigits(Cells.withoutSeparator(cell)));
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * A column with its first cells.
+ *
  * @param index from 0
  * @param caption its header with the cells above and below that belong to it
  * @param cells the non-empty cells of the sample rows
@@ -70,7 +71,8 @@ public record Column(
         return !longer.isEmpty()
                 && (longer.size() < sample.size() || followsWeight)
                 && longer.stream()
-                        .allMatch(hasThousands.and(row -> NumberCell.isNumber(row.cell(index - 1))));
+                        .allMatch(
+                                hasThousands.and(row -> NumberCell.isNumber(row.cell(index - 1))));
     }
 
     /** The first cell, shortened; empty if there is none. */

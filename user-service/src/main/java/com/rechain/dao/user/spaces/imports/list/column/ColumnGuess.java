@@ -78,8 +78,10 @@ public final class ColumnGuess {
     public void findRegisterColumns(boolean withAddress) {
         assignFirstMatch(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
         if (withAddress) {
-            assignFirstMatch(Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
-            assignFirstMatch(Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
+            assignFirstMatch(
+                    Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
+            assignFirstMatch(
+                    Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
             Predicate<Column> isCountry = one -> Hint.COUNTRY.isIn(one.header());
             assignFirstMatch(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
             assignFirstMatch(Meaning.STREET, one -> one.isPostal(Hint.STREET));
@@ -100,7 +102,8 @@ public final class ColumnGuess {
         if (found.index(Meaning.EMAIL) >= 0) {
             Stream.of(Meaning.FIRST_NAME, Meaning.LAST_NAME, Meaning.NAME, Meaning.LANGUAGE)
                     .forEach(meaning ->
-                            assignFirstMatch(meaning, column -> column.name().meaning() == meaning));
+                            assignFirstMatch(
+                                    meaning, column -> column.name().meaning() == meaning));
             namesByContent(guessesNames);
         }
     }
@@ -183,7 +186,8 @@ public final class ColumnGuess {
         List<Column> names =
                 words.isEmpty()
                         ? namesByForm()
-                        : unassigned(column -> column.header().isEmpty() && hasNames(column, words));
+                        : unassigned(
+                                column -> column.header().isEmpty() && hasNames(column, words));
         if (names.size() == 1) {
             assign(names.getFirst(), Meaning.NAME);
         } else if (names.size() == 2) {
@@ -198,7 +202,8 @@ public final class ColumnGuess {
 
     /** The column with the most full names, or else the first two with words. */
     private List<Column> namesByForm() {
-        List<Column> words = unassigned(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
+        List<Column> words =
+                unassigned(column -> column.mostly(cell -> cell.matches("\\p{L}\\D+")));
         return unassigned(column -> column.mostly(PersonCell::isName)).stream()
                 .max(Comparator.comparing(column -> Set.copyOf(column.cells()).size()))
                 .map(List::of)
@@ -217,6 +222,7 @@ public final class ColumnGuess {
 
     /**
      * Assigns the meaning to the column that passes the earliest test.
+     *
      * @return true if the meaning is now decided or recorded as a doubt
      */
     @SafeVarargs

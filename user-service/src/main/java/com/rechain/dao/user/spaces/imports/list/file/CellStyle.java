@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.imports.list.file;
 
 /**
  * How a sheet shows a cell.
+ *
  * @param colours its text and background colours, only for comparing; empty for black on white
  * @param decimals the number of decimals shown; -1 if its format does not say
  */

@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * Rows that differ from the rest in the same way, and that the uploader may not want to import.
+ *
  * @param id its kind, optionally followed by a hyphen and a unique suffix
  * @param label the heading or cell that sets the rows apart; may be empty
  * @param isLikelyMeant whether the best guess is to use the rows

@@ -139,8 +139,10 @@ public final class StatusColumn {
 
     private List<RowGroup> byWords(boolean isEnd) {
         Predicate<String> isFormer = value -> saysGone(value) || Hint.FORMER.isIn(value);
-        if (mostly(NumberCell::isNumber) && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
-            return byValue(isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::saysGone);
+        if (mostly(NumberCell::isNumber)
+                && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
+            return byValue(
+                    isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::saysGone);
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();

@@ -118,8 +118,8 @@ class AddressCorrections {
     }
 
     /** Points an email's ended invitations, and their earlier corrections, at {@code next}. */
-    private static int redirectEndedInvitations(Connection connection, Address from, Invitation next)
-            throws SQLException {
+    private static int redirectEndedInvitations(
+            Connection connection, Address from, Invitation next) throws SQLException {
         List<UUID> ended =
                 Sql.of(ENDED)
                         .with(from.mailbox(), next.spaceId())

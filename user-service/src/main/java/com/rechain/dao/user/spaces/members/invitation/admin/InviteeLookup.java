@@ -31,6 +31,7 @@ public final class InviteeLookup {
 
     /**
      * An account to invite.
+     *
      * @param state its membership state in the space; null if it never was a member
      */
     public record InviteeAccount(UUID accountId, String name, @Nullable MembershipState state) {

@@ -68,7 +68,8 @@ class Admissions {
             return acceptedBefore(presented, accountId).orElseGet(AnswerOutcome.Closed::new);
         }
         Invitee account = new Invitee.Account(accountId);
-        InvitationAssessment assessment = review.reviewPeople(invitation.spaceId(), List.of(account));
+        InvitationAssessment assessment =
+                review.reviewPeople(invitation.spaceId(), List.of(account));
         InvitedPerson person = assessment.person(account);
         Invitation own = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
         boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;

@@ -153,6 +153,7 @@ public class InvitationAnswers {
 
     /**
      * Uses a mailed link and accepts its invitation; empty if the link is no longer usable.
+     *
      * @param account supplies the account, and creates it if the person has none yet
      */
     @Transactional(TxType.MANDATORY)

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The registration form of an invitee who has no account.
+ *
  * @param account the values to register the account with
  * @param password not checked yet; null if the person signs in by mail
  */

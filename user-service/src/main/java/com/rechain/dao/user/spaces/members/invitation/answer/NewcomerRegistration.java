@@ -96,6 +96,7 @@ class NewcomerRegistration {
     /**
      * Creates an account with an unconfirmed email address, in the current transaction. The person
      * gets a mail to confirm it.
+     *
      * @throws AnswerRefusedException if the handle or the address belongs to another account
      */
     @Transactional(TxType.MANDATORY)

@@ -55,6 +55,7 @@ public class OpenLinkJoining {
 
     /**
      * Joins with an existing account.
+     *
      * @param name its handle or email address
      */
     public LinkOutcome signIn(String token, String name, String password, Client client) {

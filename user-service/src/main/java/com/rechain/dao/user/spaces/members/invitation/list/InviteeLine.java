@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A line of a list of people to invite. It is part of the request's idempotency hash.
+ *
  * @param place where it was read, such as {@code line 17}
  * @param text the email address, handle or id as it was written
  */
@@ -31,7 +32,8 @@ record InviteeLine(
     /** Builds a line. The default offer fills its empty cells. */
     static InviteeLine of(ListLine line, Offer defaults, PeopleList list, SpaceView space) {
         Weight own = line.weight(list.decimals(space.weightDecimals()));
-        Weight defaultWeight = defaults.weight() == null ? null : scaled(defaults.weight(), list, space);
+        Weight defaultWeight =
+                defaults.weight() == null ? null : scaled(defaults.weight(), list, space);
         MemberDetails details = ListedDetails.of(list, line);
         Offer offer =
                 new Offer(

@@ -68,7 +68,9 @@ class InviteeListService {
 
     /** The lines of a list, with empty cells filled from the default offer. */
     static List<InviteeLine> lines(PeopleList list, Offer defaults, SpaceView space) {
-        return list.lines().stream().map(line -> InviteeLine.of(line, defaults, list, space)).toList();
+        return list.lines().stream()
+                .map(line -> InviteeLine.of(line, defaults, list, space))
+                .toList();
     }
 
     /** Shows what {@link #invite} would do. Writes nothing. */
@@ -92,6 +94,7 @@ class InviteeListService {
 
     /**
      * Invites the people of the list who are new to the space, and optionally updates the others.
+     *
      * @throws ProblemException if the list has errors or open questions. Nothing changes
      */
     @Transactional
@@ -140,7 +143,8 @@ class InviteeListService {
                                 clock.instant()));
         Map<UUID, MemberDetails> byInvitation = new HashMap<>();
         invited.forEach(one ->
-                standings.invitation(one.invitee())
+                standings
+                        .invitation(one.invitee())
                         .ifPresent(invitation ->
                                 byInvitation.put(
                                         invitation.id(),

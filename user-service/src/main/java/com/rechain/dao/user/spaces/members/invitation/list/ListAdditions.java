@@ -46,6 +46,7 @@ class ListAdditions {
 
     /**
      * The people of a list who have no email address of their own.
+     *
      * @param mayBeMember whether a line with an email address has the name of an addressless member
      */
     record Plan(

@@ -68,9 +68,10 @@ class ListPlanner {
 
     /**
      * The planned effects of a list.
+     *
      * @param invited the people without a pending invitation
      * @param replaced the people whose invitation gets another weight or role; also in {@code
-     * updates}
+     *     updates}
      * @param usualWeight the space's default weight
      */
     record Plan(
@@ -105,7 +106,9 @@ class ListPlanner {
                         .map(one ->
                                 standings
                                         .invitation(one.invitee())
-                                        .map(pending -> withPendingValues(one, pending.offer(), editor, list))
+                                        .map(pending ->
+                                                withPendingValues(
+                                                        one, pending.offer(), editor, list))
                                         .orElse(one))
                         .toList();
         List<InviteeStatus> statuses =
@@ -156,7 +159,8 @@ class ListPlanner {
     }
 
     /** Fills the values that a row leaves empty from the person's pending invitation. */
-    private static Named withPendingValues(Named one, Offer pending, Editor editor, PeopleList list) {
+    private static Named withPendingValues(
+            Named one, Offer pending, Editor editor, PeopleList list) {
         if (!list.options().update() && !list.options().guess()) {
             return one;
         }

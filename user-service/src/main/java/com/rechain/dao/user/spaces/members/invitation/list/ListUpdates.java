@@ -58,6 +58,7 @@ class ListUpdates {
 
     /**
      * The changes for one person.
+     *
      * @param id the id of the account or the invitation
      */
     record Update(UUID id, RowView view) {
@@ -127,7 +128,8 @@ class ListUpdates {
     }
 
     /** Returns the updates of invitees, and marks unchanged invitees as skipped in the list. */
-    List<Update> ofInvitees(Editor editor, PeopleList list, List<Invited> invitees, Weight defaultWeight) {
+    List<Update> ofInvitees(
+            Editor editor, PeopleList list, List<Invited> invitees, Weight defaultWeight) {
         Map<UUID, MemberDetails> stored =
                 details.of(
                         editor.space().id(),
@@ -144,7 +146,8 @@ class ListUpdates {
                             editor.space());
             Weight weight =
                     Objects.requireNonNullElse(
-                            after.weight(), InviteeLine.scaled(defaultWeight, list, editor.space()));
+                            after.weight(),
+                            InviteeLine.scaled(defaultWeight, list, editor.space()));
             MemberDetails own = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
             MemberDetails listed = ListedDetails.of(list, line);
             boolean isReplaced = !one.pending().offersTheSameAs(after);

@@ -31,6 +31,7 @@ public enum InviteeStatus {
 
     /**
      * The status of a person's first entry in a list.
+     *
      * @param answerer the account that last answered an invitation to the person's email address
      * @param pending the person's invitation that can still be accepted
      */

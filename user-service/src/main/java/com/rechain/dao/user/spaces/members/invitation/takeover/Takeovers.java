@@ -39,11 +39,13 @@ import java.util.UUID;
 /**
  * Gives a reserved membership to the person who has confirmed its email address, so that they are
  * not a member twice.
+ *
  * <ul>
- * <li>A new or unused account is merged into the member's account. The member's id stays, so this
- * is possible at any time.
- * <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
- * meeting journals refer to the old id, so the move waits until no vote or meeting runs. </ul>
+ *   <li>A new or unused account is merged into the member's account. The member's id stays, so this
+ *       is possible at any time.
+ *   <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
+ *       meeting journals refer to the old id, so the move waits until no vote or meeting runs.
+ * </ul>
  */
 @ApplicationScoped
 public class Takeovers implements ProvedAddresses {
@@ -142,6 +144,7 @@ public class Takeovers implements ProvedAddresses {
      * Takes over the membership that an invitation reserves, or else the one that its space
      * reserves for the account's email address. The caller has checked that the account may answer
      * the invitation, and holds the roster lock.
+     *
      * @return the member, whose id may differ from the account's; empty if none is reserved
      * @throws ProblemException if the account cannot take it over now
      */
@@ -164,6 +167,7 @@ public class Takeovers implements ProvedAddresses {
     /**
      * Lets the owner of an email address decline the membership reserved for it. The member stays,
      * without an email address.
+     *
      * @return false if the invitation reserves no membership
      */
     @Transactional(TxType.MANDATORY)
@@ -217,7 +221,8 @@ public class Takeovers implements ProvedAddresses {
         RosterChanges.Reason offered =
                 new RosterChanges.Reason(invitation.invitedBy(), now, WeightSource.SET);
         if (!isUnused) {
-            members.logStep(spaceId, found.memberId(), AddresslessMembers.Step.MOVED, accountId, now);
+            members.logStep(
+                    spaceId, found.memberId(), AddresslessMembers.Step.MOVED, accountId, now);
             moves.move(found, accountId, role, offered);
             return new Attempt.Taken(accountId);
         }
@@ -280,7 +285,9 @@ public class Takeovers implements ProvedAddresses {
     private boolean wasRemovedSince(Invitation invitation, UUID accountId) {
         Invitee account = new Invitee.Account(accountId);
         Instant removedAt =
-                review.reviewPeople(invitation.spaceId(), List.of(account)).person(account).changedAt();
+                review.reviewPeople(invitation.spaceId(), List.of(account))
+                        .person(account)
+                        .changedAt();
         return removedAt != null && invitation.sentAt().isBefore(removedAt);
     }
 }

@@ -81,10 +81,12 @@ public class InvitationReview {
     /**
      * Ends a personal invitation if it is not valid for the account that presents its link. The
      * account need not have the invited email address.
+     *
      * @return why it has ended; empty if it is valid for this person
      */
     @Transactional(TxType.MANDATORY)
-    public Optional<InvitationEndReason> reviewPresented(InvitedPerson person, Invitation invitation) {
+    public Optional<InvitationEndReason> reviewPresented(
+            InvitedPerson person, Invitation invitation) {
         Optional<InvitationEnding> ending =
                 InvitationRules.ending(invitation, person, clock.instant());
         ending.ifPresent(one -> invitations.end(List.of(invitation.id()), one));

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A space's data about the person that an invitation names. An account and its confirmed email
  * address are the same person, and have equal records.
+ *
  * @param accountId null for an address that no account has confirmed
  * @param mailbox null for an account without a confirmed address
  * @param state null if the person never was a member and is not banned

@@ -45,8 +45,8 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
     @Override
     public void confirmed(UUID accountId, EmailAddress address) {
         primary.call(c -> Sql.of(SPACES).with(address.mailbox()).list(c, row -> Columns.id(row, 1)))
-                .forEach(
-                        spaceId -> review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId))));
+                .forEach(spaceId ->
+                        review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId))));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the members of a space as a table, sorted by id. Each page is a separate query, so that a
  * slow client does not hold a database connection.
+ *
  * <p>An import of weights reads the columns {@code userId} and {@code weight} of the file. It
  * allows only one column that names people, so the others must not be called {@code handle} or
  * {@code email}.
@@ -69,8 +70,9 @@ class MemberTables {
 
     /**
      * The member table. It is not a snapshot: each page is read when it is written.
+     *
      * @param withAddresses whether to include confirmed email addresses, and member numbers and
-     * postal addresses if the space has any
+     *     postal addresses if the space has any
      */
     TableContent of(UUID spaceId, boolean withAddresses) {
         return table -> write(spaceId, withAddresses, table);

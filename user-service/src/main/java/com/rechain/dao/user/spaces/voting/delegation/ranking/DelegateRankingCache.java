@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * delegations of the space, so it is cached until a delegation or weight changes, a member leaves,
  * or a delegation in it expires. If an invalidation is lost, the entry is stale for at most 30
  * seconds.
+ *
  * <p>Topics and proposals without delegations of their own share the ranking of the whole space, so
  * requests for many of them cost nothing more. A process never computes the same ranking
  * concurrently.
@@ -119,6 +120,7 @@ public class DelegateRankingCache {
     /**
      * The delegates who receive the most weight now, at most {@link #MAX_DELEGATES}. Includes every
      * commit that the caller has already seen.
+     *
      * @param topic normalized like a label
      */
     List<DelegateView> top(

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * A personal invitation that a member has accepted. It also represents the person's invitations
  * that ended without a membership, and those that were corrected to the person's email address,
  * because an electorate may have frozen one of them.
+ *
  * @param mailboxes the invited mailbox, and the one that the account has confirmed
  */
 record AcceptedInvitation(
@@ -34,6 +35,7 @@ record AcceptedInvitation(
 
     /**
      * An invitation whose votes the member gets.
+     *
      * @param readdressed whether it went to an email address that an admin has corrected
      */
     record Claim(UUID invitationId, boolean readdressed) {}

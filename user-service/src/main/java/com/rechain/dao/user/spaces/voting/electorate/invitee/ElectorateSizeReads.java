@@ -52,8 +52,7 @@ public class ElectorateSizeReads implements ElectorateSizes {
         });
     }
 
-    private static boolean differ(
-            List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
+    private static boolean differ(List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
         return Stream.concat(
                                 Stream.of(min, max),
                                 invitees.stream().map(one -> one.weight().value()))

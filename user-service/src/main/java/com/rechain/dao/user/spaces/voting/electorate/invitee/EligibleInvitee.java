@@ -6,6 +6,7 @@ import java.util.UUID;
 
 /**
  * A person who is invited and not a member yet.
+ *
  * @param invitationIds all open invitations of the person, newest first
  * @param weight the weight that the newest invitation offers
  * @param weightDecimals the decimals of that weight, which are the space's current ones

@@ -64,6 +64,7 @@ public class InviteeContacts {
 
     /**
      * An invitation in a frozen electorate, and its person.
+     *
      * @param addressed the frozen invitation, or its replacement after an address correction
      * @param latest the person's newest unanswered invitation, or else {@code addressed}
      */

@@ -69,7 +69,11 @@ final class OpenInvitations {
         }
         return byPerson.values().stream()
                 .map(own ->
-                        invitee(own, known.get(accounts.get(own.getFirst().id())), defaultWeight, decimals))
+                        invitee(
+                                own,
+                                known.get(accounts.get(own.getFirst().id())),
+                                defaultWeight,
+                                decimals))
                 .toList();
     }
 
@@ -78,7 +82,8 @@ final class OpenInvitations {
             @Nullable MembershipHistory history,
             Weight defaultWeight,
             int decimals) {
-        Weight given = history != null && history.returnsWithoutWeight() ? Weight.ZERO : defaultWeight;
+        Weight given =
+                history != null && history.returnsWithoutWeight() ? Weight.ZERO : defaultWeight;
         return new EligibleInvitee(
                 invitations.stream().map(Row::id).toList(),
                 Objects.requireNonNullElse(invitations.getFirst().weight(), given),

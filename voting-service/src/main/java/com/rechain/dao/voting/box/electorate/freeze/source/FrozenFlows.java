@@ -42,6 +42,7 @@ public final class FrozenFlows {
 
     /**
      * The entries for a page of own weights, with delegates without own weight merged in by id.
+     *
      * @param after the cursor with which the page was read
      */
     public List<Voter> voters(ElectoratePage page, @Nullable UUID after) {

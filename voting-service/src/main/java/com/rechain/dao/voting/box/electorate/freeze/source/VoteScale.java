@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decimals and unit of one vote. Converts weights from user-service to these decimals, which
  * differ only if the space changed them while the vote was being published or frozen.
+ *
  * @param isOneVoteEach whether every weight becomes one whole vote
  */
 record VoteScale(WeightScale scale, boolean isOneVoteEach) {
