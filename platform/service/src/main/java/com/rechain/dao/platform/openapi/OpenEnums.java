@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.OASFactory;
@@ -72,7 +73,7 @@ final class OpenEnums {
     /** Opens the enums of a named schema, and returns the name that responses refer to. */
     private String openNamed(String name) {
         if (namesInResponses.putIfAbsent(name, name) == null) {
-            Schema original = components.getSchemas().get(name);
+            Schema original = Objects.requireNonNull(components.getSchemas().get(name), name);
             Schema opened = opened(name, original);
             if (!opened.equals(original)) {
                 String target = use.isInRequests(name) ? name + "Response" : name;
