@@ -8,6 +8,7 @@ import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiHasAccessModifier;
 import japicmp.model.JApiMethod;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
@@ -73,7 +74,7 @@ final class Breaks {
                 String was =
                         method.getOldMethod().map(one -> one.getGenericSignature()).orElse(null);
                 String is = method.getNewMethod().map(one -> one.getGenericSignature()).orElse(was);
-                if (was != null && !was.equals(is)) {
+                if (isPublic(method) && was != null && !was.equals(is)) {
                     breaks.add(name + "#" + method.getName() + " changes its type arguments");
                 }
             }
@@ -93,9 +94,9 @@ final class Breaks {
                 && (nested < 0 || isVisible(name.substring(0, nested), publicTypes));
     }
 
-    /** Whether the release had the type, as a public or protected one. */
-    private static boolean isPublic(JApiClass type) {
-        return type.getAccessModifier()
+    /** Whether the release had the type or member, as a public or protected one. */
+    private static boolean isPublic(JApiHasAccessModifier part) {
+        return part.getAccessModifier()
                 .getOldModifier()
                 .filter(access ->
                         access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED)
