@@ -31,7 +31,7 @@ const opener = { [constant(APP, "OPENER_POLICY")]: /set\(OPENER_POLICY, "([^"]+)
 it.each([
   ["a page", "src", () => "/spaces", { ...policy(APP, "POLICY"), ...opener }],
   ["a file of the app", "public", () => "/manifest.webmanifest", policy(APP, "POLICY")],
-  ["a drawing", "public", () => "/icons/icon.svg", policy(APP, "DRAWING_POLICY")],
+  ["a drawing", "public", () => "/icons/icon.svg", policy(APP, "SVG_POLICY")],
   ["the API", "src", () => "/api/v1/spaces", {}],
   ["an upload", "src", ({ files }) => `/images/${[...files.keys()][0]}`, policy(UPLOADS, "POLICY")],
 ])("sends the headers of the platform with %s", async (_, site, path, own) => {
