@@ -78,8 +78,8 @@ class RateLimitsPageTest {
         "mails with invitations, user-service, InvitationMails, MAX_PER_DAY = %s;",
         "the same invitation, user-service, InvitationService, PAUSE = Duration.ofMinutes(%2$s);",
         "reminders, notification-service, Reminders, PAUSE = Duration.ofHours(%2$s);",
-        "running requests, gateway, AccountConcurrencyLimit, AT_A_TIME = %s;",
-        "waiting requests, gateway, AccountConcurrencyLimit, MOST_WAITING = %s;",
+        "running requests, gateway, AccountConcurrencyLimit, MAX_RUNNING = %s;",
+        "waiting requests, gateway, AccountConcurrencyLimit, MAX_WAITING = %s;",
         "reports, gateway, ReportLimit, PER_MINUTE = %s;"
     })
     void aFixedLimitIsThatOfTheCode(String counts, String module, String type, String constant) {
