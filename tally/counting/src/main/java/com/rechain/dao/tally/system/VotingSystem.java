@@ -21,8 +21,7 @@ import java.util.Optional;
 
 /**
  * A voting system: which ballots are valid, how they are added up, and how the sum decides. It has
- * no state. To add a system, implement this interface, and add a kind of {@link
- * com.rechain.dao.tally.ballot.Choice} and, if the system has settings, a kind of {@link Method}.
+ * no state. This interface is released, so it gets no more cases: see tally/README.md.
  */
 public sealed interface VotingSystem
         permits Basic,
