@@ -1,4 +1,4 @@
-// The verifier as one page that needs no network: `offline.args` and `offline.html` make it.
+// The entry point of the offline archive verifier, a single HTML file built with `offline.args` and `offline.html`.
 import { render } from "preact";
 import { useState } from "preact/hooks";
 import type { ArchiveSource } from "./audit/verify/files/archive";

@@ -1,4 +1,5 @@
-// The browser's storage, guarded: it throws if cookies are blocked or it is full, and is null in some in-app browsers.
+// Wraps the browser's storage so that it never throws. The real one throws if cookies are blocked or it is full, and is
+// null in some in-app browsers.
 
 function guarded(name: "localStorage" | "sessionStorage") {
   /** Values that the browser refused. They last until the page is reloaded. */

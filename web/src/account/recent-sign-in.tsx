@@ -52,7 +52,7 @@ export function ReauthDialog() {
   );
 }
 
-/** People without a password sign in by mail again. */
+/** Asks for the password again. Users without a password sign in by e-mail instead. */
 function ReauthForm({ onDone }: { onDone(): void }) {
   const hasPassword = useHasPassword();
   const hasMail = useGet(hasPassword === false ? "/api/v1/auth/login/mail" : null).data?.offered;

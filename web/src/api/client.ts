@@ -29,7 +29,7 @@ export interface ApiResponse<T> {
 /** When the last response was cached, if it came from the service worker's offline cache; else null. */
 export const storedAt = new Store<Date | null>(null);
 
-/** Counts the changes to spaces that this page has sent. */
+/** Counts this page's write requests to spaces. Caches compare it to detect that they are stale. */
 export let spaceChanges = 0;
 
 interface Request extends RequestOptions {
@@ -67,7 +67,7 @@ async function file<P extends FilePath>(path: P, ...[input]: Arguments<RequestIn
   return (await send("get", path, { ...input, isFile: true } as Request)).data as File;
 }
 
-/** Lets the server typeset a document. */
+/** Has the server render a document as a PDF. */
 async function pdf(body: Schemas["PdfDocument"]): Promise<Blob> {
   return (await send("post", "/api/v1/pdfs", { body, isFile: true })).data as Blob;
 }

@@ -1,4 +1,4 @@
-// Adds the wallet address to display names in API responses, so that no page shows the name alone.
+// Prefixes display names in API responses with the wallet address, so that a name cannot impersonate another wallet.
 import { isWalletId, shortAddress } from "../i18n/names";
 
 interface Named {
@@ -13,12 +13,12 @@ interface Named {
 /** A whole or shortened address, also with Greek or Cyrillic letters for "0x". */
 const LIKE_AN_ADDRESS = /^[^\p{L}\d]*[0oοо][x×χх](\w{20}|\S* ?(\.\.|··|⋯))/iu;
 
-/** A person, a list, or a page with its authors. Deeper values can be any JSON that a user has written. */
+/** The parts of a response that are searched for names. Deeper values are skipped: they can be user-written JSON. */
 type Answer = Named & { items?: Named[]; people?: { items: Named[] } };
 
-/** `find` loads the profiles of wallets whose address the answer lacks, as in a list of members. */
+/** Rewrites the display names in `data` in place. `find` loads profiles where the response lacks a wallet's address. */
 export async function withLabels(data: Answer | null, find: (ids: string[]) => Promise<Named[]>): Promise<unknown> {
-  // Only the user's own account has a time zone. Its form edits the chosen name.
+  // Skips the user's own account (the only one with a time zone), because the profile form needs the plain name.
   const people = [data, data?.items, data?.people?.items]
     .flat()
     .filter((one): one is Named => !!one?.displayName && !!one.handle && !("timeZone" in one));

@@ -12,7 +12,7 @@ const IDLE_TIMEOUT = 20_000;
 const ANSWER_TIMEOUT = 8000;
 const RECONNECT_DELAY = 300;
 const RETRY_DELAY = 2000;
-/** Refusals are retried too: the user may be admitted, or the floor may not have the meeting's notice yet. */
+/** Refused requests are retried too: the user may be admitted later, or the server may not know the meeting yet. */
 const REFUSED_DELAY = 5000;
 
 export interface FloorListener {

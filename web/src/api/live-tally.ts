@@ -127,7 +127,7 @@ export async function watch(
 }
 
 interface WatchState {
-  /** Null after the first connection. */
+  /** Receives the `mine` event. Only the first connection requests that event, so this is null afterwards. */
   onOwn: OwnListener | null;
   isStreamed: boolean;
   lastEvent: string;

@@ -20,7 +20,7 @@ export function useMembership(idOrSlug: string): Membership {
   const { hasMore, isLoadingMore, problem, loadMore, reload } = mine;
   const needsNextPage = member === null && hasMore && !isLoadingMore && problem === null;
   useEffect(() => {
-    // A page has a hundred spaces, so this is rare.
+    // Loads further pages until the space is found. A page has a hundred spaces, so this is rare.
     if (needsNextPage) {
       loadMore();
     }

@@ -1,4 +1,4 @@
-// Caches which votes the user has voted on, so that later pages in this tab need not request it again.
+// Caches in which votes the user has cast a ballot, and which still await one, to save requests on later pages.
 import { account } from "./account/session";
 import type { Schemas } from "./types";
 
@@ -20,7 +20,7 @@ account.watch(forgetAll);
 // The user may have voted elsewhere while the tab was hidden.
 globalThis.document?.addEventListener("visibilitychange", forgetAll);
 
-/** Caches the `voted` flags. The summaries must be the user's own, not the shared ones. */
+/** Caches the `voted` flags. Pass only summaries loaded for this user, not the ones that all members share. */
 export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): void {
   for (const { proposalId, state, voted: hasBallot } of summaries) {
     const isFinal = hasBallot || !OPEN_STATES.includes(state);
@@ -46,7 +46,7 @@ export function knownPending(): Pending | null {
   return { ...pending.page, items: pending.page.items.filter(({ endsAt }) => Date.parse(endsAt) > Date.now()) };
 }
 
-/** Called for every ballot that this tab sends, whatever the answer. */
+/** Updates the caches after this tab has sent a ballot. `isStored` says whether the server accepted it. */
 export function noteBallot(id: string, isStored: boolean): void {
   voted.delete(id);
   if (pending !== null && isStored) {

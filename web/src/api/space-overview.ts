@@ -27,9 +27,7 @@ export function useSpaceOverview(idOrSlug: string | null): Loaded<Overview> {
   return loaded;
 }
 
-/**
- * For pages that only pick buttons by it. Caches a member's overview for five minutes, or until they change a space.
- */
+/** For pages that only choose buttons. Caches a member's overview for five minutes, or until they change a space. */
 export function useRecentSpaceOverview(id: string | null): Loaded<Overview> {
   const userId = useStore(account)?.id;
   // biome-ignore lint/correctness/useExhaustiveDependencies: it is that of the user
@@ -41,7 +39,7 @@ export function useRecentSpaceOverview(id: string | null): Loaded<Overview> {
   return recent ? { ...loaded, data: recent } : loaded;
 }
 
-/** Null for guests and non-members. */
+/** The user's membership together with its space; null for guests and non-members. */
 export function memberOf({ space, membership }: Overview): Schemas["OwnSpace"] | null {
   return membership && { space, ...membership };
 }

@@ -6,7 +6,10 @@ import type { Schemas } from "./types";
 
 type Summary = Schemas["VoteSummary"];
 
-/** The summaries that all members share. Each is used once, so a card shown later loads a fresh one. */
+/**
+ * Summaries that came with the page. They are the same for all members, so they lack the user's `voted` flag. Each is
+ * used once, so a card shown later loads a fresh one.
+ */
 let shared = Promise.resolve(new Map<string, Summary>());
 
 export function provideSummaries(summaries: Promise<readonly Summary[] | undefined>): void {

@@ -1,4 +1,4 @@
-// Checks the election key and options that a voter receives against the public log and the trustees' keys.
+// Checks a secret vote's encryption key and options against the public log and the trustees' keys, before voting.
 import type { Schemas } from "../api/types";
 import { hasRightSides } from "../ballots/sides";
 import { canonicalJson } from "../crypto/canonical-json";
@@ -10,10 +10,10 @@ import { faultOf, fetchInclusion, type Inclusion } from "./log/inclusion";
 import { formatFingerprint } from "./log/note";
 import type { LogFault } from "./log/remembered";
 
-/** A vote as the voter reads it. */
+/** A secret vote with the text and end time that the voter sees. */
 export type WordedVote = SecretVote & { title: string; body: string; endsAt: string };
 
-/** How many trustees, in addition to the server, are needed to decrypt. */
+/** The trustees who share the key: `needed` out of `all` must take part to decrypt, in addition to the server. */
 export interface KeyHolders {
   needed: number;
   all: number;

@@ -7,7 +7,7 @@ export function leafHash(content: string | Uint8Array): Promise<Hash> {
   return digest(concat(LEAF, typeof content === "string" ? new TextEncoder().encode(content) : content));
 }
 
-/** Requires 32-byte hashes; otherwise a forged proof could shift the boundary between the two. */
+/** Hashes two child nodes. Both must have 32 bytes, or a forged proof could shift the boundary between them. */
 export function nodeHash(left: Hash, right: Hash): Promise<Hash> {
   if (left.length !== 32 || right.length !== 32) {
     throw new SyntaxError("A hash does not have 32 bytes");

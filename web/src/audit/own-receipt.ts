@@ -1,5 +1,5 @@
-// A receipt does not show a secret choice. So the device compares the receipt with the ballot it sent, and stores it:
-// otherwise the platform could later return the receipt of another ballot.
+// Stores the voter's receipt on this device, after comparing it with the ballot that was sent. A receipt does not
+// reveal a secret choice, so without this copy the platform could later return the receipt of another ballot.
 
 import type { Schemas } from "../api/types";
 import { canonicalJson } from "../crypto/canonical-json";

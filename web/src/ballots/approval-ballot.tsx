@@ -26,7 +26,7 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
   const maxApprovals = Number(rules.method?.mostApprovals ?? 0) || choices.length;
   const isBlank = value !== null && named.length === 0;
   const no = isElection(system, rules) ? noneOption(rules, choices.length) : null;
-  // "No" and a candidate exclude each other. If only one tick is allowed, a new tick replaces the old one.
+  // The ticks that remain when `option` is ticked. "No" excludes candidates; with a limit of one, no old tick stays.
   const keptWith = (option: number) => named.filter((one) => maxApprovals > 1 && one !== no && option !== no);
   const toggle = (option: number) => {
     const next = named.includes(option) ? named.filter((one) => one !== option) : [...keptWith(option), option];

@@ -1,5 +1,5 @@
-// Candidates are presented in the text of their election, each under a heading with their name. So photos and
-// statements are frozen, logged and protected like the rest of the text.
+// Reads and writes candidate profiles, which are sections of the election's Markdown text, each under a heading with
+// the name. So photos and statements are frozen, logged and protected like the rest of the text.
 import { isElection, noneOption, optionNumbers, type Rules } from "../count/model";
 
 export interface Profile {

@@ -28,7 +28,7 @@ export default function MeetingVoteCard({ id, vote, among, space }: Props) {
   const labels = [meetingTitle ?? text("meeting"), amendmentId && text("amendment"), kind !== "FIRST" && text(kind)];
   const isEmpty = summary?.standing?.ballots === 0 && vote.state === "DEFEATED";
   const remark = isRepeated(vote, among) ? text("repeated") : isEmpty && text("no-ballots");
-  // Until the summary is there, a defeat may be a vote without ballots.
+  // A defeated vote may have had no ballots, so its state is hidden until the summary has loaded.
   const hidesState = !!remark || (vote.state === "DEFEATED" && summary === null);
   return (
     <VoteCardView

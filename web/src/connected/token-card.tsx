@@ -14,7 +14,7 @@ const text = messages<typeof import("../i18n/token-space.en.json")>("token-space
 
 type Token = Schemas["Token"];
 
-/** Shows a token's name, address and supply, and follows the search for its holders. */
+/** Shows an ERC-20 token's name, address and supply, and the progress of the scan for its holders. */
 export default function TokenCard({ chainId, contract }: Schemas["SpaceToken"]) {
   const found = useGet("/api/v1/chains/{chainId}/tokens/{contract}", { path: { chainId, contract } });
   usePolling(found.reload, found.data !== null && found.data.state !== "READY");

@@ -1,5 +1,5 @@
 // Counts a vote exactly as the platform does. This is a second implementation: tests compare it with the contracts and
-// the test data of `tally`, and auditors with the certified result.
+// the test data of the `tally` library, and auditors compare its output with the certified result.
 
 import {
   type CastTotals,

@@ -26,7 +26,7 @@ function drawLots({ rules }: CountInput, tiedOptions: readonly number[], places:
   return taken;
 }
 
-/** For or against, perhaps with a veto. */
+/** Decides a for-or-against vote, which can also have a veto option. */
 export function decideBasic(vote: CountInput, scores: readonly Ratio[], cast: CastTotals, draw: Draw): Decision {
   const measures = measuresOfBasic(scores, cast, vote.sums?.blank);
   const { inFavour, against } = measures;
@@ -102,7 +102,7 @@ export function decideSingleWinner(
   };
 }
 
-/** For STV and budgets. Options can be tied for the last places. */
+/** Decides a vote with several winners. `chosen.tied` are the options tied for the last `chosen.open` places. */
 export function decideMultiWinner(
   vote: CountInput,
   chosen: { winners: readonly number[]; tied: readonly number[]; open: number },

@@ -2,8 +2,8 @@ import type { CountInput, ResultDocument } from "./model";
 import { type PairwiseMatrix, preference } from "./systems/pairwise";
 
 /**
- * The options that miss their quorum or majority against the default option ("none of the others"). They are dropped
- * before the winner is determined.
+ * Finds the options of a Schulze vote that miss their quorum or majority against the default option ("none of the
+ * others"). They are dropped before the winner is determined.
  */
 export function droppedOptions(
   { rules, eligible }: CountInput,

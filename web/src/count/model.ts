@@ -26,7 +26,7 @@ export interface Sums {
 export interface CountInput {
   system: VotingSystem;
   choices: readonly string[];
-  /** Complete, as they are frozen with a proposal. */
+  /** The rules with all defaults filled in, as they are frozen with a proposal. */
   rules: Rules;
   eligible: ResultDocument["eligible"];
   groups: readonly BallotGroup[];
@@ -47,7 +47,7 @@ export function isEncrypted(choice: Choice | null): choice is Schemas["Encrypted
   return typeof (choice as Schemas["EncryptedChoice"] | null)?.encrypted === "string";
 }
 
-/** Whether this stands for the choice of a ballot in an urn. */
+/** Whether this is the placeholder choice of an anonymous paper ballot, which is counted only in the urn's totals. */
 export const isPaper = (choice: unknown): boolean => typeof (choice as { paper?: unknown } | null)?.paper === "string";
 
 /** Whether a vote fills seats by approval. */

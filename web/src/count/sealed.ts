@@ -1,4 +1,4 @@
-// Decides a secret vote from its turnout, if its totals must stay encrypted.
+// Decides a sealed vote from its turnout alone: a secret vote whose totals must stay encrypted.
 
 import type { CastTotals, Decision } from "./decide";
 import type { CountInput, ResultDocument } from "./model";
@@ -8,7 +8,7 @@ import { addCast } from "./urn";
 
 type Vote = Pick<CountInput, "rules" | "eligible" | "urn">;
 
-/** The choices are unknown, so all weight counts for whatever the quorum measures. */
+/** Checks the quorum. The choices are unknown, so all weight counts for whatever the quorum measures. */
 function quorumOf(vote: Vote, cast: CastTotals) {
   const all = Ratio.of(cast.weight);
   const quorum = checkQuorum(vote, {
@@ -21,7 +21,10 @@ function quorumOf(vote: Vote, cast: CastTotals) {
   return { quorum, isMissed: !quorum.holds && quorum.base !== "AGAINST" && !vote.rules.survey };
 }
 
-/** The totals of an urn are public and hide no encrypted ballot, so it counts only for the quorum. */
+/**
+ * Whether the totals must stay encrypted: too few encrypted ballots, or a missed quorum. Paper ballots in an urn count
+ * only for the quorum, because their totals are public and hide no encrypted ballot.
+ */
 export function staysSealed(vote: Vote, cast: CastTotals): boolean {
   return cast.ballots < BigInt(vote.rules.leastBallots ?? 1) || quorumOf(vote, addCast(cast, vote.urn?.cast)).isMissed;
 }

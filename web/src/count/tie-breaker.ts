@@ -25,8 +25,9 @@ export function lowestOptions(standing: RoundWeights): number[] {
 /** Chooses between options with equal weight, as the rules say. */
 export class TieBreaker {
   private readonly by: TieBreak;
-  /** Results of the first edition do not report when the order of the list broke a tie. */
+  /** Whether the rules use edition 1 of the count, which does not report when the options' order broke a tie. */
   private readonly isFirstEdition: boolean;
+  /** Each option's rank by its weight in earlier rounds; 0 is the weakest. */
   private readonly places = new Map<number, number>();
   private readonly dropped: { option: number; weight: Ratio; equals: number[] }[] = [];
 
@@ -72,6 +73,7 @@ export class TieBreaker {
     }
   }
 
+  /** Picks the option to eliminate. If only the list order decided, records it for `finalTie`. */
   eliminated(tied: readonly number[], weight: Ratio): TieDecision {
     const pick = this.loser(tied);
     const equals = this.inseparable(tied);

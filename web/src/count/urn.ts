@@ -1,4 +1,4 @@
-// Urns: paper slips or shows of hands that tellers counted without names.
+// Validates the totals of an urn (anonymous paper slips or raised hands, counted by tellers) and adds them to a count.
 import { type CountInput, optionsOf, type Rules, type Sums, weightOf } from "./model";
 import { approvalScores, pointScores } from "./systems/scores";
 
@@ -9,7 +9,7 @@ export const addCast = (one: Sums["cast"], other: Sums["cast"] = { weight: 0n, b
   ballots: one.ballots + other.ballots,
 });
 
-/** Whether valid slips of the urn's weight can give its totals. */
+/** Whether the urn's totals are possible for valid ballots of its total weight. */
 export function urnFits(
   { options: totals, blank, cast }: Sums,
   { system = "basic", method }: Rules,

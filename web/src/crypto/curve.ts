@@ -1,5 +1,5 @@
-// The group Ed25519, written as Belenios writes it. @noble/curves does all arithmetic.
-// `times` and `ofBase` are safe for secrets. The faster functions with "public" in their names are not.
+// Arithmetic in the Ed25519 group, with the encoding of the Belenios voting protocol; built on @noble/curves. `times`
+// and `ofBase` are safe for secrets. The faster functions with "public" in their names are not.
 import { mulAddUnsafe, ScalarMultiplier } from "@noble/curves/abstract/curve.js";
 import type { EdwardsPoint } from "@noble/curves/abstract/edwards.js";
 import { ed25519 } from "@noble/curves/ed25519.js";

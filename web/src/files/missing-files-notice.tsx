@@ -9,8 +9,8 @@ import { MAX_KEYS } from "./signed-urls";
 const text = messages<typeof import("../i18n/files.en.json")>("files");
 
 /**
- * Warns about files that a text refers to but that no longer exist. The server deletes the uploads of a draft that only
- * the browser has.
+ * Warns about files that a text refers to but that no longer exist. That happens to drafts that are stored only in the
+ * browser, because the server deletes uploads that no saved text uses.
  */
 export function MissingFilesNotice({ container }: { container: RefObject<HTMLElement> }) {
   const [missing, setMissing] = useState<readonly FileReference[]>([]);

@@ -1,4 +1,4 @@
-// Collects the measurements of one visit by page view, and builds the report for the gateway.
+// Collects the performance measurements of one visit by page view, and builds the report for the gateway.
 import type { components } from "../api/contracts/gateway";
 import type { TelemetryEvent } from "../telemetry";
 import { toScriptError } from "./script-error";

@@ -1,8 +1,9 @@
 import type { Rules } from "../count/model";
 
 /**
- * Chooses how the result of a vote is written. It needs only the rules, because the offline verifier has no proposal.
- * A message whose key ends in the `wording`, such as `turnout.token`, replaces the one without that ending.
+ * Chooses the wording and number format of a result: for a token vote or an ordinary one. It takes only the rules,
+ * because the offline verifier has no proposal. `wording` is a suffix of message keys: `turnout.token` overrides
+ * `turnout`.
  */
 export function resultKindOf({ token }: Rules) {
   return token ? { wording: "token", shortensAmounts: true } : { wording: "ordinary", shortensAmounts: false };

@@ -1,4 +1,4 @@
-// The percentages of a result, on the base that its rule of majority uses.
+// Formats a result's percentages. Their base (votes cast, eligible weight…) is the one that the majority rule uses.
 
 import { isElection } from "../count/model";
 import { Ratio } from "../count/ratio";

@@ -1,4 +1,4 @@
-// Says how many have voted: out of all voters, or in a hall out of those who were present or represented.
+// Describes a vote's turnout: out of all voters or, at a live meeting ("hall"), out of those present or represented.
 import type { Schemas } from "../api/types";
 import type { ResultDocument } from "../count/model";
 import { messages } from "../i18n/messages";
@@ -10,7 +10,7 @@ const text = messages<typeof import("../i18n/result.en.json")>("result");
 
 export interface Turnout {
   sentence: string;
-  /** Further numbers, which the projector in a hall leaves out. */
+  /** Further numbers, which a meeting's projector screen leaves out. */
   details: string;
 }
 

@@ -5,7 +5,10 @@ export type Rules = NonNullable<Schemas["Rules"]>;
 
 const ONE_VOTE = { changeOfVote: "NONE" } as const;
 
-/** How each preset of the system `basic` differs from the defaults. A test compares them with those of `tally`. */
+/**
+ * How each preset (for-or-against rules that copy another platform's) differs from the defaults. A test compares them
+ * with those of the `tally` library.
+ */
 export const PRESETS: Partial<Record<NonNullable<Rules["preset"]>, Rules>> = {
   "snapshot-basic": {},
   "openzeppelin-governor": { quorum: share("FOR_ABSTAIN", "4"), ...ONE_VOTE },
@@ -26,7 +29,7 @@ function share(base: "CAST" | "FOR_ABSTAIN", numerator: string, denominator = "1
   return { base, comparison: "GE", numerator, denominator };
 }
 
-/** A template's rules as the app creates a space: if delegation is allowed, the quorum counts represented members. */
+/** A template's rules for a new space: if delegation is allowed, the quorum also counts represented members. */
 export function withRepresentedQuorum(rules: Rules): Rules {
   const { quorum, delegation } = rules;
   return quorum?.base === "TURNOUT" && delegation?.depth !== "0"

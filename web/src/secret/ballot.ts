@@ -1,4 +1,4 @@
-// Encrypts and checks ballots.
+// Encrypts a secret ballot with its zero-knowledge proofs, and verifies such ballots, in the Belenios format.
 
 import type { Choice } from "../count/model";
 import { BASE, mod, ofBase, plusSigned, read, write } from "../crypto/curve";
@@ -29,7 +29,7 @@ interface Answer {
   blank_proof?: Proof[];
 }
 
-/** Starts precomputing masks, and returns a function that encrypts a choice for the election. */
+/** Returns a function that encrypts a choice, and starts precomputing the choice-independent parts (masks). */
 export function prepareEncryption(
   vote: SecretVote,
   election: Election,
@@ -43,7 +43,7 @@ export function prepareEncryption(
   };
 }
 
-/** Encrypts and signs a ballot. Each tick is 0 or 1. A disallowed number of ticks gives invalid proofs. */
+/** Encrypts and signs a ballot. `ticks` has a 0 or 1 per option; too many or too few 1s give invalid proofs. */
 export async function encrypt(
   election: Election,
   credential: string,

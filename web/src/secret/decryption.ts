@@ -1,4 +1,4 @@
-// Makes, checks and combines the trustees' parts of decrypting the totals.
+// Makes, verifies and combines the trustees' partial decryptions of a secret vote's totals.
 import { invert, minus, ofBase, type Point, read, times, timesPublic, write } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import type { Election } from "./election";

@@ -1,4 +1,5 @@
-// Turns a vote into its election, a choice into ticks, and decrypted totals into sums: docs/formats/secret-ballots.md.
+// Maps a secret vote to an election of the Belenios protocol: its options to questions, a choice to ticks (0 or 1), and
+// decrypted totals to scores. See docs/formats/secret-ballots.md.
 
 import { type Choice, optionNumbers, optionsOf, pointsOf, type Rules } from "../count/model";
 import { canonicalJson } from "../crypto/canonical-json";
@@ -30,7 +31,7 @@ export interface Election {
   electorateRoot: string;
 }
 
-/** The number of its ciphertexts. The one that says "blank" comes first. */
+/** The number of ciphertexts in an answer to this question. If blank answers are allowed, the first one marks them. */
 export const sizeOf = ({ answers, blank }: Question): number => answers.length + (blank ? 1 : 0);
 
 function questionsOf({ rules: { system, method = {} }, choices }: SecretVote): Question[] {

@@ -1,4 +1,4 @@
-// Reads the chain of events from the public data of an election, an old-style tar file.
+// Reads the hash-chained events of a Belenios election's public data (`election.bel`), an old-style tar file.
 
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";

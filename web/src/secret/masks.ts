@@ -1,4 +1,5 @@
-// The part of encrypting that does not depend on the choice, so that it can be done while the voter reads.
+// Precomputes masks for a secret ballot: ElGamal encryptions of zero. They do not depend on the choice, so they can be
+// made while the voter reads.
 import { ofBase, type Point, times, withTable, write } from "../crypto/curve";
 import { type Mask, randomScalar } from "./proofs";
 

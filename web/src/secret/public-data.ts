@@ -1,4 +1,4 @@
-// Checks the public data of an election, election.bel: every key, ballot, sum and decryption.
+// Verifies the public data of a secret vote (the Belenios file `election.bel`): every key, ballot, sum and decryption.
 
 import { ofBase, type Point, timesPublic, write, ZERO } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
@@ -15,16 +15,16 @@ export interface PublicData {
   /** Null if the server alone holds the key. */
   trustees: Group | null;
   trusteesHash: string;
-  /** By the hash of each ballot. */
+  /** The counted ballots, by their hash. */
   counted: Map<string, { credential: string; weight: bigint }>;
   tally: Totals;
   /** The hash of the event with the encrypted totals, which covers all before it. */
   tallyHash: string;
-  /** Null before the result. */
+  /** The decrypted totals; null before the result. `tally` has the encrypted ones. */
   totals: bigint[][] | null;
 }
 
-/** Throws at the first failed check. Our servers write only the last ballot of each voter. */
+/** Throws at the first failed check. It allows one ballot per voter, because our servers write only the last one. */
 export async function checkPublicData(
   file: Uint8Array,
   vote: SecretVote,

@@ -95,8 +95,8 @@ export function valueAt(index: number, coefficients: readonly Point[]): Point {
 }
 
 /**
- * The server, and then the trustees of the space if it has any. Belenios allows any list, but further groups, or a key
- * that is listed twice, could cancel the key of the true trustees.
+ * Verifies the key holders and returns their groups: the server, then the space's trustees if it has any. Belenios
+ * allows any list, but a further group, or a key that is listed twice, could cancel out the real trustees' key.
  */
 export async function checkTrustees(text: string, electionKey: Point): Promise<Group[]> {
   const list: [string, ProvenKey & Parameters][] = JSON.parse(text);

@@ -14,7 +14,7 @@ import { currentPage, isNavigating, type PageProps } from "./router";
 /** A picture within the first 600 characters may be above the fold. */
 const EARLY_PICTURE = /^.{0,600}?\]\(\/images\/([\w-]+)/s;
 
-/** The parts of a `/api/v1/pages` response. Each is the response of another route. */
+/** The parts of a `/api/v1/pages` response. Each is what a separate API endpoint would return. */
 interface Parts {
   votes?: Schemas["VoteOverview"];
   meetings?: ResponseBody<"get", "/api/v1/meetings">;

@@ -26,7 +26,7 @@ export interface Route {
 
 interface CurrentPage extends PageProps {
   Page: ComponentType<PageProps>;
-  /** New at each navigation. */
+  /** A counter that increases with each navigation. */
   visit: number;
   scroll: number;
 }
@@ -39,7 +39,7 @@ export const isNavigating = new Store(false);
 /** Pages that a user need not return to after registering. */
 const NO_RETURN_PAGES = ["/", "/forgot-password", "/signing-in"];
 
-/** How many milliseconds a page waits for its prefetch. A shorter placeholder would only flicker. */
+/** How long a page waits for its prefetch. A placeholder that is shown more briefly would only flicker. */
 const PREFETCH_WAIT = 200;
 
 let routes: readonly Route[] = [];

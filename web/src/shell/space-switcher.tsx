@@ -22,7 +22,7 @@ export function SpaceSwitcher() {
   );
 }
 
-/** Read each time the menu opens. The link to all spaces comes first, so that it stays in place when they arrive. */
+/** Loads the spaces whenever the menu opens. The link to all spaces comes first, so that loading does not move it. */
 function Spaces() {
   const { data, problem, reload } = useGet("/api/v1/users/me/spaces", { query: { limit: 100 } });
   const current = /^\/s\/([^/]+)/.exec(location.pathname)?.[1];

@@ -38,7 +38,7 @@ function applyAccount(user: Account | null): void {
   document.documentElement.toggleAttribute("data-member", user !== null);
 }
 
-/** A printed proposal has its rules and dates, which are folded on a phone. */
+/** Opens the side panels that are collapsed on phones, so that a printed proposal includes its rules and dates. */
 function unfoldAsides(): void {
   for (const fold of document.querySelectorAll<HTMLDetailsElement>("aside details")) {
     fold.open = true;

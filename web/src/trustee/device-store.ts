@@ -1,5 +1,5 @@
-// The storage of a trustee's device. Unlike drafts, it stays after signing out. Browsers can refuse or clear it: the
-// recovery sheet is the original.
+// Stores a trustee's recovery codes and related facts on this device, also after signing out. Browsers can refuse or
+// clear storage, so the printed recovery sheet is the master copy.
 import { deviceStorage } from "../storage";
 
 /** The values kept under a name, the newest first. */

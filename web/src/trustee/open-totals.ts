@@ -1,5 +1,5 @@
-// A trustee's partial decryption of a result. It is allowed once per vote, after the end, and only for the trustee's
-// own group and known log key.
+// Verifies a secret vote on a trustee's device, and then sends the trustee's partial decryption ("opening") of its
+// totals. That is allowed once per vote, after its end, and only for the trustee's own group and known log key.
 import { api } from "../api/client";
 import { Archive } from "../audit/verify/files/archive";
 import type { ShownVote } from "../audit/verify/records";
@@ -12,20 +12,20 @@ import type { TrusteeKeys } from "./trustee-code";
 const CLOCK_ERROR = 60_000;
 /** The 14 days in which trustees may decrypt a result, plus one day for clock errors. */
 const OPEN_WITHIN = 15 * 86_400_000;
-/** The extra time that a vote with paper ballots can wait for the tellers' sheet. */
+/** The extra time that a vote with paper ballots can wait for the tellers to enter them. */
 const PAPER_WITHIN = 14 * 86_400_000;
 
-/** Each has a text `refused.<name>`. */
+/** Why the device refuses to decrypt. Each has a text `refused.<name>`. */
 export type Refusal = "checks" | "log" | "group" | "time" | "few" | "twice";
 
 export type Opening =
   | { refusal: Refusal }
   /** The log is signed by another key than the one that the trustee knows. */
   | { newKey: string }
-  /** The trustee sees the number of ballots before anything is sent. */
+  /** All checks passed. The page shows the number of ballots before the trustee calls `send`. */
   | { ballots: number; endsAt: string; send(): Promise<void> };
 
-/** Checks the log, the electorate, every ballot and its weight, the totals, and all that the trustee knows. */
+/** Checks the log, electorate, ballots, weights and totals, also against the facts that this device has stored. */
 export async function checkOpening(
   vote: Omit<ShownVote, "outcome" | "result">,
   keys: TrusteeKeys,

@@ -1,4 +1,5 @@
-// Writes and reads a trustee's code as the recovery sheet has it: docs/formats/secret-ballots.md.
+// Formats and parses a trustee's recovery sheet, the printed backup of the code from which their keys are derived:
+// docs/formats/secret-ballots.md.
 
 import { BASE58, base58 } from "../secret/proofs";
 import { keep, kept } from "./device-store";

@@ -1,4 +1,5 @@
-// A trustee's code of 22 characters, and the trustee's part in each round of the ceremony.
+// Derives a trustee's keys from their secret 22-character code, and builds their message for each round of the
+// distributed key generation (the ceremony): certificate, polynomial and share.
 
 import { minus, mod, ofBase, type Point, plus, read, times, write } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
@@ -49,7 +50,7 @@ export class TrusteeKeys {
     return new TrusteeKeys(await hashScalar(`sk|${code}`), await hashScalar(`dk|${code}`), new TrusteeMemory(code));
   }
 
-  /** Whether the trustee's certificate is of this code. */
+  /** Whether the certificate at the trustee's position was made with this code. */
   isOf({ certificates, index }: Place): boolean {
     return this.isIn({ certs: certificates.slice(index - 1, index).map((one) => JSON.parse(one)) });
   }
@@ -68,7 +69,7 @@ export class TrusteeKeys {
     return JSON.stringify(await this.sign(JSON.stringify({ context: seatOf(size, threshold, index), ...keys })));
   }
 
-  /** A secret polynomial, and its value for each trustee, which only that one can read. */
+  /** Makes a secret polynomial, and encrypts its value for each trustee to that trustee's key. */
   async polynomial(place: Place): Promise<string> {
     const ceremony = await this.ceremonyOf(place);
     const coefficients = Array.from({ length: place.threshold }, randomScalar);
@@ -115,13 +116,13 @@ export class TrusteeKeys {
     });
   }
 
-  /** The secret of the share, and the key of the log if it was made with one. Rejects if it is of another code. */
+  /** Decrypts a stored share to its secret and, if present, the log key. Rejects if it belongs to another code. */
   async open(share: string): Promise<{ secret: bigint; logKey: string | undefined }> {
     const { decryption_key, log_key } = await this.receive(ofBase(this.signing), share);
     return { secret: scalar(decryption_key), logKey: log_key };
   }
 
-  /** A code takes part in one group only, and its device remembers which. */
+  /** Verifies the group's certificates and stores its fingerprint, because a code may take part in only one group. */
   private async ceremonyOf(place: Place): Promise<Ceremony> {
     ensure(this.isOf(place) && place.certificates.length === place.size, "the certificates are of another group");
     const ceremony = await checkCertificates(

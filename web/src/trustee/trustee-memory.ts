@@ -1,5 +1,6 @@
-// A trustee's remembered facts beside the code: the group, the key of the log, and the totals that it has opened.
-// Each fact is a letter and hexadecimal digits, as on the recovery sheet: docs/formats/secret-ballots.md.
+// The facts that a trustee's device stores with their code: the group's fingerprint, the public log's key, and the
+// totals that it has decrypted ("opened"). Each is a letter and hex digits, as on the recovery sheet:
+// docs/formats/secret-ballots.md.
 import { keep, kept } from "./device-store";
 
 export class TrusteeMemory {

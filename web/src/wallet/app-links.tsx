@@ -4,7 +4,7 @@ import { safeOrigin } from "./safe/frame";
 /** Without query and fragment, which can have secrets: the links lead through other companies' servers. */
 const page = () => encodeURIComponent(location.origin + location.pathname);
 
-/** Undefined unless the operator allows the Safe App. */
+/** The link that opens this page in Safe; undefined unless the operator allows the Safe App. */
 export const safeLink = () => safeOrigin && `${safeOrigin}/share/safe-app?appUrl=${page()}`;
 
 export function AppLinks() {

@@ -1,4 +1,4 @@
-// Turns a proposal as the page shows it, and a choice as the form has made it, into what the wallet signs.
+// Converts the displayed proposal and the voter's choice to the canonical form that the wallet signs.
 import type { Schemas } from "../api/types";
 import { BALLOT_KINDS } from "../ballots/kinds";
 import { hasRightSides } from "../ballots/sides";
@@ -48,8 +48,8 @@ export function canonicalChoice(choice: Choice, { rules }: ShownProposal): Choic
 const INVISIBLE = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/u;
 
 /**
- * Normalizes a reason as the platform stores it. The platform drops invisible characters using tables that browsers
- * lack, so this drops those missing from `stored`. Nothing else is taken from `stored`.
+ * Normalizes a ballot's reason as the platform does. The platform drops invisible characters using tables that browsers
+ * lack, so this drops those that the platform's version (`stored`) lacks. Nothing else is taken from `stored`.
  */
 export function canonicalReason(written: string | null, stored: string): string | null {
   const kept = [...stored.normalize("NFD")];

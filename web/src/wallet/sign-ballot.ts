@@ -24,7 +24,10 @@ export interface Attempts {
 
 const MAX_REVISION = 2 ** 31 - 1;
 
-/** Returns the ballot to cast, or null if the voter has said no to a question. */
+/**
+ * Returns the signed ballot to cast, or null if the voter declines a confirmation. First casts any earlier signed
+ * revisions that the platform lacks.
+ */
 export async function signBallot(
   wallet: Wallet,
   proposal: ShownProposal,

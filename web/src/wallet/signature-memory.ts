@@ -24,7 +24,7 @@ export class SignatureMemory {
     this.name = `wallet-signatures/${proposalId}/${voter}`;
   }
 
-  /** The highest revision that was signed; 0 if none. It has its own key, because the ballots may not fit. */
+  /** The highest revision that was signed; 0 if none. It is stored separately, in case the ballots exceed the quota. */
   get highest(): number {
     return Number(deviceStorage.getItem(`${this.name}/highest`));
   }

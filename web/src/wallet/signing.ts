@@ -1,4 +1,5 @@
-// Lets a wallet sign and send. Only the modules that build a message may import this: architecture.test.ts.
+// Asks a wallet to sign messages and send transactions. Only the modules that build a message may import this;
+// architecture.test.ts enforces that.
 
 import { toHex } from "../crypto/sha256";
 import { knownChain } from "./known-chains";
@@ -7,7 +8,7 @@ import { confirmChain, confirmMissingChain } from "./questions";
 import { isInSafe } from "./safe/frame";
 import { currentChain, type Wallet } from "./wallet";
 
-/** The start of the code that EIP-7702 gives to an ordinary key, whose signature holds on every chain. */
+/** The prefix of the code that EIP-7702 attaches to an ordinary account, whose signature is valid on every chain. */
 const KEY_WITH_CODE = "0xef0100";
 const KEY_SIGNATURE_LENGTH = 2 + 2 * 65;
 

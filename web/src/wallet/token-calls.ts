@@ -1,4 +1,4 @@
-// Calls a token's functions for delegation (ERC-5805) through the holder's wallet.
+// Calls an ERC-20 token's delegation functions (ERC-5805) through the token holder's wallet.
 import type { Schemas } from "../api/types";
 import { isAddress } from "../i18n/names";
 import { request, WalletError } from "./provider";

@@ -43,7 +43,7 @@ const TYPES = {
   ),
 };
 
-/** The hash of those fields of a record `PUBLISHED` that a voter agrees to. */
+/** Hashes the fields of a vote's `PUBLISHED` log record that a voter's signature covers. */
 export function contentHashOf(published: Readonly<Record<string, unknown>>): Promise<string> {
   return sha256Hex(canonicalJson(Object.fromEntries(CONTENT_FIELDS.map((name) => [name, published[name] ?? null]))));
 }
@@ -71,13 +71,13 @@ export function typedBallot(vote: SignedVote, { voter, choice, reason, revision 
   };
 }
 
-/** The same ballot in the older type, which programs still sign. */
+/** The same ballot in the older EIP-712 type, without the token's fields. API clients can still sign that type. */
 export function withoutToken(ballot: TypedBallot): TypedBallot {
   const Ballot = TYPES.Ballot.filter(({ name }) => !["chainId", "token", "balancesAt"].includes(name));
   return { ...ballot, types: { ...TYPES, Ballot } };
 }
 
-/** A split ballot in its second wording: "Docs 66.7% (2), Bridge 33.3% (1)". Null for any other ballot. */
+/** Rewrites a split ballot with percentages: "Docs 66.7% (2), Bridge 33.3% (1)". Null for any other ballot. */
 export function withShares(ballot: TypedBallot, { system, choices }: SignedVote, choice: Choice): TypedBallot | null {
   const isSplit = system === "weighted" || system === "quadratic";
   if (!isSplit || typeof choice === "number" || Array.isArray(choice) || isEncrypted(choice)) {

@@ -1,6 +1,6 @@
 import { digest, toHex } from "../crypto/sha256";
 
-/** The id of an address's account, which it has before any sign-in: a UUID of version 8. */
+/** Derives the account id (a version 8 UUID) from a chain and a wallet address, so it is known before any sign-in. */
 export async function walletId(chainId: number | string, address: string): Promise<string> {
   const hash = await digest(new TextEncoder().encode(`eip155:${chainId}:${address.toLowerCase()}`));
   const bytes = hash

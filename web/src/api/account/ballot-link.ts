@@ -1,4 +1,4 @@
-// Exchanges an e-mailed link for an access token to one ballot. Calls `onInvalid` if renewal fails.
+// Exchanges an e-mailed link for an access token to vote on one proposal. Calls `onInvalid` if renewal fails.
 import { api } from "../client";
 import type { Schemas } from "../types";
 import { openLink } from "./link-token";

@@ -1,4 +1,4 @@
-// Keeps the access token of a personal link valid, by exchanging the link again.
+// Exchanges an e-mailed personal link for an access token, and exchanges it again when the token expires.
 import { networkProblem } from "../problem";
 
 /** Renew a token that expires within this many milliseconds. */
@@ -6,7 +6,10 @@ const RENEW_MARGIN = 20_000;
 /** All requests wait for one renewal, so it must not hang on a connection that a locked phone has lost. */
 const RENEW_TIMEOUT = 15_000;
 
-/** Exchanges a link. `onFailure` is called if a renewal fails; the next request then tries again. */
+/**
+ * Exchanges the link by `request`. `token(isRefused)` returns a valid access token, and renews it if the server
+ * rejected the last one. `onFailure` is called if a renewal fails; the next request then tries again.
+ */
 export async function openLink<G extends { accessToken: string; expiresIn: number }>(
   request: (signal: AbortSignal) => Promise<{ data: G }>,
   onFailure: (problem: unknown) => void,

@@ -38,11 +38,11 @@ try {
   // Browsers can block it together with storage. Each tab then has its own session.
 }
 
-/** The access that the personal link of a mail grants, independent of the session. */
+/** Access through an e-mailed personal link, without a session. `covers` says which API URLs it applies to. */
 export interface LinkAccess {
   voterId: string;
   covers(address: string): boolean;
-  /** A valid access token; a new one if the last was refused. */
+  /** Returns a valid access token. Pass true to force a renewal after the server has rejected the last one. */
   token(isRefused: boolean): Promise<string>;
 }
 
@@ -102,7 +102,7 @@ export function endSession(): void {
   otherTabs?.postMessage("signed-out" satisfies Message);
 }
 
-/** Shows a changed profile at once. */
+/** Updates the stored account after a profile change, so that the app shows it at once. */
 export function updateAccount(changed: Schemas["Account"]): void {
   if (access !== null) {
     storeSession(access, toAccount(changed));

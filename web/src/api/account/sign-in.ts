@@ -12,7 +12,7 @@ export interface SecondStep {
   passkeyOptions?: PasskeyRequest;
 }
 
-/** Signs in by password. The result is null if that was enough. `name` is an e-mail address or a handle. */
+/** Signs in by password; `name` is an e-mail address or a handle. Returns the second-factor challenge, or null. */
 export function signIn(name: string, password: string): Promise<SecondStep | null> {
   const identifier = name.includes("@") ? { email: name } : { handle: name };
   return firstStep(api.post("/api/v1/auth/login", { body: { ...identifier, password } }));

@@ -1,6 +1,6 @@
 import { networkProblem, readProblem } from "../problem";
 
-/** Gets `/log/<path>` without an access token. Throws a `Problem`. */
+/** Fetches `/log/<path>` from the public transparency log, without an access token. Throws a `Problem`. */
 export async function fetchLog(path: string): Promise<Response> {
   const response = await fetch(`/log/${path}`).catch((cause) => Promise.reject(networkProblem(cause)));
   if (!response.ok) {

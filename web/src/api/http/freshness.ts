@@ -1,9 +1,9 @@
 // Read-your-writes: remembers when this page last wrote to each service, and sends that as `Freshness-Token`.
 
-/** Longer than the maximum replica lag. */
+/** How long a freshness token is sent; longer than the maximum lag of a database replica. */
 const TOKEN_LIFETIME = 60_000;
 
-/** By then the gateway has seen the write, so the token would only bypass its page cache. */
+/** Shorter for `/api/v1/pages/`: by then the gateway has seen the write, so the token would only bypass its cache. */
 const LIFETIME_FOR_PAGES = 3_000;
 
 const written = new Map<string, { time: string; until: number }>();

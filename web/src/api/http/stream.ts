@@ -1,4 +1,4 @@
-// One connection to a stream of server-sent events, and the waits between two connections.
+// Opens a connection to a stream of server-sent events, and has helpers to wait before reconnecting.
 import { Problem } from "../problem";
 import { fetchRaw } from "./fetch-raw";
 import { readServerEvents, type ServerEvent } from "./server-sent-events";
@@ -12,7 +12,7 @@ interface StreamOptions {
   firstTimeout?: number;
 }
 
-/** Throws when the page is hidden, the device goes offline, or the connection is dead. */
+/** Yields the events of one connection. Throws when the page is hidden, the device goes offline, or it times out. */
 export async function* openStream(
   address: string,
   { signal, lastEvent, idleTimeout, firstTimeout = idleTimeout }: StreamOptions,
@@ -55,7 +55,7 @@ export async function untilVisible(signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Ends early when the network returns, the page is shown or hidden, or `signal` aborts. */
+/** Waits for about `millis`. Ends early when the network returns, the page is shown or hidden, or `signal` aborts. */
 export function pause(millis: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const listening = new AbortController();

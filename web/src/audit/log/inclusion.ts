@@ -31,7 +31,7 @@ export async function fetchInclusion(proposalId: string, hash: string): Promise<
   return { position: Number(index), checkpoint, holds: root !== null && toBase64(root) === checkpoint.root };
 }
 
-/** Null if the proof holds, in a signed log that continues the one that this browser remembers. */
+/** Checks the proof, the signature, and that the log extends this browser's stored checkpoint. Null if all pass. */
 export async function faultOf({ holds, checkpoint }: Inclusion): Promise<"entries" | "signature" | LogFault | null> {
   if (!holds) {
     return "entries";
@@ -39,7 +39,7 @@ export async function faultOf({ holds, checkpoint }: Inclusion): Promise<"entrie
   return (await fetchLogKey(checkpoint)) === null ? "signature" : continueLog(checkpoint);
 }
 
-/** The root that follows from an audit path; null if its length does not fit. */
+/** Computes the Merkle root from a leaf and its audit path; null if the path has the wrong length. */
 async function rootOfPath(leaf: Hash, index: number, size: number, path: Hash[]): Promise<Hash | null> {
   let hash = leaf;
   for (let [at, last] = [index, size - 1]; last > 0; [at, last] = [Math.floor(at / 2), Math.floor(last / 2)]) {

@@ -1,4 +1,4 @@
-// Signed notes and checkpoints of the public log: docs/formats/log.md.
+// Parses the public log's checkpoints, and verifies the signatures of checkpoints and receipts: docs/formats/log.md.
 import { sha256Hex } from "../../crypto/sha256";
 
 type Bytes = Uint8Array<ArrayBuffer>;
@@ -29,7 +29,7 @@ export function parseCheckpoint(note: string): Checkpoint {
   return { origin, size: Number(size), root, note };
 }
 
-/** The fingerprint of the key that is named like its origin and has signed it; null if none of `keys` has. */
+/** The fingerprint of the key that signed the checkpoint; null if none did. Only keys named after its origin count. */
 export async function signerOf({ origin, note }: Checkpoint, keys: readonly string[]): Promise<string | null> {
   const end = note.lastIndexOf("\n\n");
   const start = `— ${origin} `;
@@ -58,7 +58,7 @@ async function findSigner(
   signatures: readonly string[],
   keys: readonly string[],
 ): Promise<Bytes | null> {
-  // A key is its name, eight digits of its id, and a byte for its type before the key itself.
+  // A key is written as `name+id+base64`. The id has eight digits, and the first decoded byte is the key's type.
   for (const key of keys.filter((one) => one.startsWith(`${name}+`))) {
     for (const signature of signatures) {
       try {

@@ -22,7 +22,7 @@ export async function fetchLogKey(checkpoint?: Checkpoint): Promise<string | nul
   return signerOf(checkpoint ?? (await fetchCheckpoint()), await fetchKeys());
 }
 
-/** Reads the log's tiles at one checkpoint. Caches the last tile, because tiles are read in order. */
+/** Reads the log's tiles (files of 256 hashes or entries) at one checkpoint. Caches the last, as reads are in order. */
 export class Tiles {
   private last: { path: string; bytes: Uint8Array<ArrayBuffer> } | null = null;
 

@@ -9,6 +9,7 @@ import { rootOf } from "./tree";
 
 const STORAGE_KEY = "log-checkpoint";
 
+/** `forked`: the log was rewritten. `stale`: it is shorter than before. `restored`: a restore has lost entries. */
 export type LogFault = "forked" | "stale" | "restored";
 
 export function rememberedNote(): string | null {
@@ -20,8 +21,8 @@ export function forgetCheckpoint(): void {
 }
 
 /**
- * Compares a signed checkpoint with the remembered one, and remembers the later of the two if it continues the other.
- * Otherwise the remembered one stays, as evidence.
+ * Checks that a signed checkpoint is consistent with the stored one, and stores the later of the two. On a fault,
+ * returns it and keeps the stored checkpoint as evidence.
  */
 export async function continueLog(shown: Checkpoint): Promise<LogFault | null> {
   const known = parseCheckpoint(rememberedNote() ?? shown.note);
@@ -32,7 +33,7 @@ export async function continueLog(shown: Checkpoint): Promise<LogFault | null> {
   return fault;
 }
 
-/** Null if the platform's tiles show that the later of the two begins with the earlier. */
+/** Checks that the log at the later checkpoint extends the log at the earlier one. Returns the fault, or null. */
 export async function compareCheckpoints(one: Checkpoint, other: Checkpoint): Promise<LogFault | null> {
   const [earlier, later] = one.size <= other.size ? [one, other] : [other, one];
   const isContinued = await continues(later, earlier).catch((problem: Problem) =>
@@ -47,7 +48,7 @@ export async function compareCheckpoints(one: Checkpoint, other: Checkpoint): Pr
   return isContinued === null ? "stale" : "forked";
 }
 
-/** Computes both roots from the same subtrees. */
+/** Whether `later` extends `earlier`. Recomputes both roots from the same subtree hashes. */
 async function continues(later: Checkpoint, earlier: Checkpoint): Promise<boolean> {
   if (earlier.size === later.size) {
     return earlier.root === later.root;

@@ -1,11 +1,11 @@
-// Entries of the public log, and the roots of its subtrees.
+// Builds the entries of the public log, and computes the Merkle roots of ranges of entries.
 
 import { digest, fromHex, type Hash } from "../../crypto/sha256";
 import { leafHash, nodeHash } from "../merkle";
 
 export const ENTRY_LENGTH = 48;
 
-/** The hash of a record, and the tag that ties it to a proposal. */
+/** Builds a log entry: a record's hash, followed by a 16-byte tag that ties it to a proposal. */
 export async function entryOf(proposalId: string, record: Hash): Promise<Uint8Array> {
   const tag = await digest(new Uint8Array([...new TextEncoder().encode(proposalId), ...record]));
   return new Uint8Array([...record, ...tag]).slice(0, ENTRY_LENGTH);

@@ -1,4 +1,4 @@
-// Replays the steps of a meeting and the ends of its votes, in the order of the log.
+// Checks that the public log has a meeting's steps (notice, votes, amendments, minutes) in a valid order.
 import type { Entries } from "../verify/entries";
 import type { Findings } from "../verify/findings";
 import { type LoggedRecord, microsOf } from "../verify/records";
@@ -6,7 +6,10 @@ import { CLOCK_ERROR } from "./journal";
 import { isCorrection } from "./notices";
 import { breachOf, type Ending, type Step } from "./order";
 
-/** A vote's positions in the log, and its times. */
+/**
+ * One vote in the log. `published`, `frozen` (its electorate) and `ended` are log positions. The times are epoch
+ * microseconds; `heldAt` is set if the vote was held on paper and entered afterwards.
+ */
 export interface Span {
   published: number;
   frozen: number;
@@ -52,6 +55,7 @@ export function checkOrder(
     breachIn(steps.sort(([one], [other]) => one - other)) === null &&
     isInTurn &&
     spans.every(({ frozen }) => frozen > (positions[0] ?? 0));
+  // A wrong order fails the check, unless an older version logged a vote: then it is reported as unprovable.
   if (!isInOrder && findings.require(!spans.every(({ isCurrent }) => isCurrent), "order")) {
     findings.limits.add("order");
   }

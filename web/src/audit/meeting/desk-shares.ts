@@ -1,4 +1,5 @@
-// Computes the weight in one vote that depends on journal lines which officers entered for other members.
+// Computes how much of a vote's weight depends on the check-in desk: on lines of the attendance log (journal) that
+// officers entered for other members. A giver is a member who gave a proxy, and a holder is one who received it.
 import { weigh, withGivers, without } from "../statement/officer-shares";
 import type { DeskMembers, DeskShares } from "../statement/statement";
 import type { MeetingVote } from "../verify/meeting/attendance";

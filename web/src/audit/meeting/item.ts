@@ -1,4 +1,4 @@
-// Follows the text and the rules of one item from the notice through its amendments to its votes.
+// Checks that an agenda item's text and rules are consistent across the meeting's notice, amendments and votes.
 import { withDefaultRules } from "../../count/defaults";
 import type { Rules } from "../../count/model";
 import { canonicalJson } from "../../crypto/canonical-json";
@@ -29,8 +29,8 @@ export class Item {
   private accepted: string | null = null;
 
   /**
-   * @param noticed null for an item that was added in the meeting
-   * @param number its place on the agenda of the notice, from 1
+   * @param noticed the item as the notice announced it; null if it was added in the meeting
+   * @param number its position on the notice's agenda, from 1
    */
   constructor(
     private readonly noticed: Fields | null,
@@ -88,6 +88,7 @@ export class Item {
     this.hasCanceled = false;
   }
 
+  /** Checks and records a change of the item's text, made by an amendment that passed or by the chair. */
   amended({ oldHash, newHash, voteId, by }: Fields, chair: unknown): void {
     this.requireText(String(oldHash));
     this.require(!(voteId && by) && this.accepted === (voteId ? `${voteId} ${newHash}` : null));
@@ -97,7 +98,7 @@ export class Item {
     this.textHash = String(newHash);
   }
 
-  /** Returns the title if the notice has announced a vote, and none has a result. */
+  /** Runs the final checks. Returns the item's title if the notice announced a vote that has no result. */
   finish(): string[] {
     this.require(this.accepted === null);
     if (this.firstRound && !this.hasSecondRound && standingAfter(this.firstRound.shown).length > 0) {

@@ -1,4 +1,4 @@
-// Checks that each line of a journal was entered by someone who may do so, or follows from a notice.
+// Checks that each line of a meeting's attendance log (journal) has an authorized author, or results from a notice.
 import type { Findings } from "../verify/findings";
 import { microsOf } from "../verify/records";
 import type { Journal, JournalLine } from "./journal";

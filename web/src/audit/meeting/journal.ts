@@ -1,4 +1,4 @@
-// Replays a journal, and checks that each vote has its attendance and proxies.
+// Replays a meeting's journal (its log of attendance and proxies), and checks each vote against it.
 
 import type { Findings } from "../verify/findings";
 import { type MeetingVote, namesExactly } from "../verify/meeting/attendance";
@@ -12,14 +12,15 @@ interface PlainLine {
   memberId: string;
   holderId: string | null;
   at: string;
+  /** When it happened, if the line was dated back. `at` is when it was entered. */
   heldAt: string | null;
   by: string;
   confirmedBy: string | null;
 }
 
-/** A line of the archive's file. */
+/** A line of the archive's `journal.jsonl`. */
 export interface JournalLine extends PlainLine {
-  /** The number, from 1, of the earlier line that this one repeats and takes back. */
+  /** The number, from 1, of the earlier line that this one undoes. It repeats that line's fields. */
   undoes?: number;
   /** Set if a postponement, not an officer, undid that line. */
   postponed?: true;
@@ -51,7 +52,7 @@ export const inOrder = (journal: readonly PlainLine[], until: number): (PlainLin
     .filter(({ time }) => time <= until)
     .sort((one, other) => one.time - other.time);
 
-/** The members who were in at any instant of a period, and the proxies at its end. */
+/** Returns the members who were present at any instant of a period, and the proxies (giver to holder) at its end. */
 export function replay(
   journal: readonly PlainLine[],
   from: number,
@@ -74,7 +75,7 @@ export function replay(
   return { there, proxies };
 }
 
-/** The start and the end of a vote in the hall. */
+/** When a vote actually started and ended, in epoch microseconds. For a vote entered afterwards, both are `heldAt`. */
 export function periodOf({ records, shown: { result } }: MeetingVote): [number, number] {
   const { heldAt } = records.first("PUBLISHED");
   return [microsOf(String(heldAt ?? result.startsAt)), microsOf(String(heldAt ?? result.endsAt))];
@@ -83,7 +84,7 @@ export function periodOf({ records, shown: { result } }: MeetingVote): [number, 
 export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPostal: boolean, findings: Findings): void {
   const { records, own, senders } = vote;
   const [start, end] = periodOf(vote);
-  /** The journal as of a record. Checks that it has every line entered before `until`. */
+  /** Returns the journal as it was when a record was logged. Checks that it has every line entered before `until`. */
   const known = (kind: string, until: number) => {
     const size = Number(records.first(kind).journalLines);
     const isAll = journal.slice(size).every(({ at }) => microsOf(at) >= until - CLOCK_ERROR);
@@ -98,7 +99,8 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...senders].filter((id) => own.has(id)))),
     "attendance",
   );
-  // After a member's own ballot, their arrival can be undone or a departure be dated back.
+  // Everyone who may have been present. A member can vote and later have their arrival undone or their departure dated
+  // back, so those corrections are ignored here.
   const plausible = replay(
     holding(atEnd, ({ kind, at, heldAt, undoes }) =>
       undoes === undefined ? kind === "IN" || !heldAt : kind !== "IN" || microsOf(at) < start - CLOCK_ERROR,
@@ -110,7 +112,7 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   for (const id of isPostal ? [] : senders) {
     findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
   }
-  // A postponement does not correct the votes before it.
+  // Marks the vote as corrected if later lines change its attendance or proxies. A later postponement does not count.
   const last = holding(journal, ({ postponed, at }) => !postponed || microsOf(at) <= end);
   if (
     !namesExactly([...there], replay(last, start, end).there) ||

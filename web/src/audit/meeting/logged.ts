@@ -1,4 +1,4 @@
-// The records of a meeting or of a canceled vote.
+// Reads the records of a meeting or a canceled vote from an archive, and checks them against the public log.
 import { sha256Hex } from "../../crypto/sha256";
 import type { Entries } from "../verify/entries";
 import type { Archive } from "../verify/files/archive";

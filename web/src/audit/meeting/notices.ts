@@ -1,11 +1,11 @@
-// Checks the corrections of a notice. Each is a whole notice, which replaces the one before it.
+// Checks the corrections of a meeting's notice (its invitation). Each is a whole notice that replaces the one before.
 import { canonicalJson } from "../../crypto/canonical-json";
 import type { Findings } from "../verify/findings";
 import { microsOf } from "../verify/records";
 import type { Fields } from "./logged";
 
 export interface Correction {
-  /** When the notice before it was sent. */
+  /** When the replaced notice was sent. `at` is when the correction was. */
   first: string;
   at: string;
   reason: string | null;

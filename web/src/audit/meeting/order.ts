@@ -1,6 +1,7 @@
-// The state machine for the steps of a meeting, as `MeetingOrder` in `tally` has it.
+// A state machine that checks the order of a meeting's steps. It mirrors `MeetingOrder` in the `tally` library.
 
 export type Question = "AMENDMENT" | "MOTION" | "SECOND_ROUND";
+/** `SEALED`: the vote has a result, but its totals stayed encrypted. `EMPTY`: it had no ballots and did not succeed. */
 export type Ending = "DECIDED" | "SEALED" | "CANCELED" | "EMPTY";
 
 export type Step =

@@ -1,4 +1,4 @@
-// Marks a vote whose voters or weights are not those of the meeting's earlier votes.
+// Adds a note to each vote whose register (its voters and their weights) differs from the meeting's earlier votes.
 import { weigh } from "../statement/officer-shares";
 import type { MeetingVote } from "../verify/meeting/attendance";
 
@@ -27,7 +27,7 @@ export function markOtherRegisters(votes: readonly MeetingVote[]): void {
   );
 }
 
-/** Compares a weighted vote with each before it, in both directions. */
+/** Marks a vote if it and an earlier one disagree on the weight of the members whom either has excluded. */
 function markExcludedWeights(votes: readonly MeetingVote[]): void {
   let earlier: MeetingVote[] = [];
   for (const vote of votes) {

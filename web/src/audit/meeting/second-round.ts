@@ -2,13 +2,13 @@ import { fillsSeats, isElection, noneOption, type Rules } from "../../count/mode
 import { canonicalJson } from "../../crypto/canonical-json";
 import type { ShownVote } from "../verify/records";
 
-/** The options that go on to a second round; none if the result calls for no such round. */
+/** The options that go on to a second round (runoff); empty if the result needs none. */
 export function standingAfter({ rules, result }: ShownVote): readonly number[] {
   const isOpen = result.outcome === "TIED" || (fillsSeats(rules) && result.outcome === "SUCCEEDED");
   return result.election?.secondRound ?? (rules.ties === "RUNOFF" && isOpen ? result.tied : []);
 }
 
-/** Whether a second round asks what the first has left open, under the same rules. */
+/** Whether `second` is the correct runoff of `first`: the same text, the remaining options, and the derived rules. */
 export function followsFrom(first: ShownVote, second: ShownVote): boolean {
   const { title, body, choices, rules, result } = first;
   const standing = standingAfter(first);

@@ -1,4 +1,5 @@
-// Checks that a vote keeps to the meeting's notice and officers. This also binds amendments and added items.
+// Checks that a vote keeps to its meeting's terms: the notice (invitation) and the appointed officers. This also
+// applies to votes on amendments and added items.
 import { haveAllVoted } from "../statement/statement";
 import type { Findings } from "../verify/findings";
 import type { MeetingVote } from "../verify/meeting/attendance";
@@ -55,6 +56,7 @@ export function checkTerms(
   const moves = vote.records.of("END_MOVED").map(({ fields }) => fields);
   const ends = [result.scheduledEndsAt, ...moves.map(({ endsAt }) => String(endsAt))].map(microsOf);
   const isAfterwards = "heldAt" in vote.records.first("PUBLISHED");
+  // A postal vote must stay open for the whole announced period, and its end may only move later.
   const hasRunFully =
     !isAfterwards &&
     microsOf(result.startsAt) <= microsOf(String(notice.startsAt)) &&
@@ -78,7 +80,7 @@ export function checkTerms(
   );
 }
 
-/** How long a vote in a live meeting lasts if the chair does not close it. In microseconds. */
+/** How long a vote in a live meeting lasts if the chair does not close it. */
 const DEFAULT_VOTE_DURATION = 7200e6;
 
 function remarkTimes(vote: MeetingVote, noticedEnd: number): void {

@@ -157,7 +157,7 @@ async function replayRecords(
     if (isCorrection(step)) {
       meeting.corrections.push(checkCorrection(notice, step, findings));
       notice = step;
-      // At an in-person meeting, corrections come before any decision, so the agenda can be rebuilt.
+      // Unless the meeting is postal, corrections come before any decision, so the agenda can be rebuilt.
       items = step.form === "POSTAL" ? items : agendaOf(step, findings);
       continue;
     }

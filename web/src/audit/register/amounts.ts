@@ -1,4 +1,5 @@
-// Parses and formats weights. An amount is a decimal in shortest form ("1250.5"), so equal amounts are equal strings.
+// Parses and formats the weights in a member register. An amount is a decimal in shortest form ("1250.5"), so equal
+// amounts are equal strings.
 import type { Row } from "./csv";
 import { RegisterError } from "./register-error";
 

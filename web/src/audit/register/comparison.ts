@@ -1,14 +1,14 @@
-// Pairs the people of a register with those of a vote: by id, then by e-mail address, then by name.
+// Compares an auditor's member register with a vote's voters. Matches people by id, then e-mail address, then name.
 import type { Names, Person } from "./people-file";
 import type { Roll, Voter } from "./roll";
 
-/** Without `listed` the voter was added, without `voter` the person is missing, and with both the weights differ. */
+/** A mismatch. Only `voter`: not in the register. Only `listed`: missing from the vote. Both: the weights differ. */
 export interface Difference {
   listed?: Person;
   voter?: Voter;
 }
 
-/** The words of a name in a fixed order, so that "Okafor, Ada" is "ada okafor". */
+/** Normalizes a name by sorting its words, so that "Okafor, Ada" becomes "ada okafor". */
 const nameKey = (name = "") =>
   (
     name
@@ -50,13 +50,13 @@ export function compare(
   const known = (voter: Voter) => nameKey(names.get(voter.id)?.name);
   pair(idOf, idOf);
   pair(idOf, ({ wallet }) => wallet);
-  // Another account under the same name must not pass for a member whose id is known.
+  // Matches by e-mail or name only if the register has no id, so that a namesake's account cannot pass for a member.
   pair(
     ({ id, email }) => (id ? "" : email),
     ({ id }) => names.get(id)?.email ?? "",
   );
   pair(({ id, name }) => (id ? "" : nameKey(name)), known);
-  // An invitee has another id in each vote.
+  // Invitees get a new id in each vote, so they are matched by name.
   pair(
     ({ name }) => nameKey(name),
     (voter) => (voter.isInvitee ? known(voter) : ""),

@@ -2,7 +2,7 @@
 
 export const SEPARATORS = ["\t", ";", ",", "|"];
 
-/** A cell can also begin after another region's separator, with any quotes before it. */
+/** Matches the start of a spreadsheet formula, also after the cell separator of another locale. */
 const FORMULA = /(^|[,;\t\r\n])(?=["\s]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: old programs end a file with one
 const INVISIBLE = /[\x1a\u200b\u200e\u200f\ufeff]/g;

@@ -1,10 +1,10 @@
-// Finds the row of a list that names its columns, and what they mean.
+// Finds the header row of a CSV list of people, and identifies its columns by their headings.
 import { type Row, rowsOf, SEPARATORS } from "./csv";
 import { RegisterError } from "./register-error";
 
 const HEADER_WITHIN = 20;
 
-/** The first heading of each meaning wins over the others. */
+/** The recognised headings of each column. If a list has several of them, the first one named here is preferred. */
 const HEADINGS = {
   id: "voterid userid id",
   wallet: "wallet walletaddress address",

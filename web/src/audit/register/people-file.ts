@@ -1,4 +1,5 @@
-// Reads a list of people: a register, or names from the platform. `./dao verify` does the same: docs/auditors.md.
+// Reads a CSV list of people for an audit: a member register, or the platform's export of names. `./dao verify` does
+// the same: docs/auditors.md.
 import { readAmounts } from "./amounts";
 import { decode, type Row, rowsOf } from "./csv";
 import { findColumn, findHeader, keyOf } from "./header";
@@ -8,7 +9,7 @@ const MAX_BYTES = 256 * 2 ** 20;
 const ID = /^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|0x[0-9a-f]{40})$/;
 const TOTALS = ["total", "totals", "sum", "summe", "gesamt", "somme", "suma", "المجموع"];
 
-/** A row of a list. A text that the list does not have is empty. */
+/** One row of the list. Missing texts are empty strings. */
 export interface Person {
   line: number;
   /** The platform's id or the address of a wallet, in lower case. */
@@ -40,6 +41,7 @@ async function readPeople(file: Blob, withWeights: boolean): Promise<Person[]> {
     throw new RegisterError("large");
   }
   const bytes = new Uint8Array(await file.arrayBuffer());
+  // The magic bytes of .xlsx or .ods (ZIP), and of .xls.
   if (["80,75,3,4", "208,207,17,224"].includes(bytes.subarray(0, 4).join())) {
     throw new RegisterError("workbook");
   }

@@ -1,4 +1,4 @@
-// Lists who could vote and who has voted, from an archive that has passed its checks.
+// Builds the voter roll (who could vote, and who did) from an archive that has passed its checks.
 import { Archive, type ArchiveSource } from "../verify/files/archive";
 import { amountOf, writeAmount } from "./amounts";
 import { csvLine } from "./csv";

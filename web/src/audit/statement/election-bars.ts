@@ -1,4 +1,4 @@
-// Adds an election's thresholds to its result, which only lists the candidates who missed them.
+// Adds an election's approval thresholds ("bars") to its result, which only lists the candidates who missed them.
 import type { Schemas } from "../../api/types";
 import type { ResultDocument, Rules } from "../../count/model";
 

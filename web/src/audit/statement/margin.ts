@@ -1,4 +1,4 @@
-// How close a vote was. `Margin` in `tally` computes the same.
+// Computes a vote's margin: how much weight could have changed its outcome. Mirrors `Margin` in the `tally` library.
 import type { Schemas } from "../../api/types";
 import { noneOption, type ResultDocument, type Rules } from "../../count/model";
 
@@ -20,7 +20,7 @@ export interface Margin {
 
 export const countsHeads = ({ base }: Bar): boolean => ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(base);
 
-/** False for a threshold that every vote reaches. */
+/** Whether the rules really set this threshold. False for "at least 0", which every vote reaches. */
 export const isAsked = (bar: Bar | undefined): bar is Bar => !!bar && (bar.comparison !== "GE" || bar.right !== "0");
 
 /** Null for systems in which a ballot does not simply add its weight to totals. */
@@ -38,7 +38,7 @@ export function marginOf(result: ResultDocument, rules: Rules): Margin | null {
   };
 }
 
-/** A secret vote also loses its result if fewer than `leastBallots` are encrypted. */
+/** Lowers a secret vote's margin in members: it has no result with fewer than `leastBallots` encrypted ballots. */
 export function withEncrypted(margin: Margin | null, ballots: number, { leastBallots }: Rules): Margin | null {
   if (margin === null || Number(leastBallots ?? 1) <= 1) {
     return margin;

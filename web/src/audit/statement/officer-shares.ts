@@ -4,7 +4,7 @@ import { textsOf } from "../verify/records";
 import type { Share } from "./margin";
 import { type DeskMembers, haveAllVoted, type Statement, statementOf } from "./statement";
 
-/** These people, and those without a ballot whose proxy they hold. */
+/** These people, plus the members who gave them a proxy and have no ballot of their own. */
 export function withGivers({ flows, voters }: MeetingVote, people: Iterable<string>): Set<string> {
   const [holders, voted] = [new Set(people), new Set(voters)];
   const givers = flows.filter(({ target }) => holders.has(target)).map(({ via: [giver = ""] }) => giver);
@@ -21,7 +21,7 @@ export function without(people: Iterable<string>, others: Iterable<string>): str
   return [...people].filter((id) => !taken.has(id));
 }
 
-/** @param desk null if the vote is checked without its meeting */
+/** Builds the audit figures of a meeting's vote. `desk` is null if the vote is checked without its meeting. */
 export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null): Statement {
   const { shown, records, voters, onPaper, excluded, notes } = vote;
   const { result, rules } = shown;
@@ -40,7 +40,8 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const heads = BigInt(excluded.length) * 10n ** BigInt(records.scale.weightDecimals);
   const barred = rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
   const statement = statementOf(shown, records.scale, paperVoters.length);
-  // A postal vote, for example, runs to its scheduled end, and absent members could have mailed a ballot.
+  // Notes a missing count of paper ballots, if some could exist. A postal vote, for example, runs to its scheduled end,
+  // and absent members could have mailed one.
   const hasRunOut = Date.parse(result.endsAt) >= Date.parse(result.scheduledEndsAt);
   if (
     rules.paper &&

@@ -1,4 +1,5 @@
-// One vote's figures in a verdict: who must be trusted for how much weight. Matches `Statement` in `tally`.
+// An audit's statement on one vote: its margin, and how much weight rests on trust in the platform or the meeting's
+// officers. Mirrors `Statement` in the `tally` library.
 import type { ResultDocument, Rules } from "../../count/model";
 import type { WeightScale } from "../../i18n/weights";
 import { withElectionBars } from "./election-bars";
@@ -40,7 +41,7 @@ export interface Counted extends Share {
   ballots: number;
 }
 
-/** The shares that depend on journal lines which officers entered for other members. */
+/** The shares that depend on the check-in desk: on lines of the attendance log that officers entered for others. */
 export interface DeskShares {
   all: Share;
   parts: [name: "entered" | "carried" | "ended" | "lapsed" | "idle" | "out" | "undone", share: Share][];
@@ -48,17 +49,18 @@ export interface DeskShares {
   late: [atEnd: Share, counted: Share] | null;
 }
 
-/** The members whom the journal concerns. */
+/** The ids of the members behind those shares. */
 export interface DeskMembers {
   shares: DeskShares;
   all: ReadonlySet<string>;
   /** The proxy givers without a ballot whose proxy holder was excluded. */
   ofExcludedHolders: readonly string[];
-  /** The members whose own entries, or those of their holder, count without an online ballot. */
+  /** Members without an online ballot who count because of an attendance entry by themselves or their proxy holder. */
   ofOwnEntries: readonly string[];
 }
 
 export interface OfficerShares {
+  /** The paper ballots. `removed` is the members whose row the tellers removed from their record. */
   tellers: Counted;
   removed: Share;
   waivedBy: readonly string[];
@@ -78,6 +80,7 @@ export interface Statement {
   scale: WeightScale;
   margin: Margin | null;
   cast: Counted;
+  /** The part of the vote that rests on trust in the platform. */
   platform: Counted;
   /** The part of a token vote that contract wallets signed; set only if the archive was read. */
   contracts?: Counted;
@@ -86,7 +89,7 @@ export interface Statement {
   remarks: Set<Remark>;
 }
 
-/** The statement as far as the result shows it. That is all of it outside meetings. */
+/** Builds a statement from the result alone. For a vote outside a meeting, that is the complete statement. */
 export function statementOf(
   { title, rules, result: certified }: Pick<Statement, "title" | "rules" | "result">,
   scale: WeightScale,

@@ -50,7 +50,7 @@ export interface Ballots {
   castBy: Holders["castBy"];
 }
 
-/** Reads the ballots twice: the weight of one depends on who else has voted. */
+/** Checks and groups the ballots. Reads them twice, because a ballot's weight depends on who else has voted. */
 export async function checkBallots(
   archive: Archive,
   context: Context,

@@ -1,4 +1,5 @@
-// Checks the electorate against its root, and finds the weight that each ballot must have.
+// Checks an archive's electorate (voters, weights and delegations) against its Merkle root, and computes the weight
+// that each ballot must have.
 
 import type { Hash } from "../../crypto/sha256";
 import { leafHash, merkleRoot } from "../merkle";
@@ -7,8 +8,9 @@ import type { Findings } from "./findings";
 import { readForm } from "./forms";
 import type { Records, ShownVote } from "./records";
 
+/** Weight that is delegated to `target`. */
 interface Flow {
-  /** The owner and all earlier delegates; the ballot of any of them takes it back. */
+  /** The weight's owner, then any intermediate delegates. If one of them votes, `target` loses this weight. */
   via: string[];
   target: string;
   amount: bigint;
@@ -19,7 +21,7 @@ export interface Electorate {
   weights: Map<string, bigint>;
   flows: Flow[];
   total: bigint;
-  /** The number of voters, without the proxies. */
+  /** The number of voters, not counting `proxies`. */
   size: number;
   /** The delegates without own weight, if the log says that they are not among the voters. */
   proxies: ReadonlySet<string>;
@@ -102,7 +104,7 @@ function admit(
 ): Electorate["admitted"] {
   const areMarked = records.of("ELECTORATE")[0]?.fields.invitees !== undefined;
   const open = new Set([...weights.keys()].slice(areMarked ? Math.max(0, weights.size - inviteesOf(records)) : 0));
-  // The ballot of the admitted account would not take a delegated weight back.
+  // An invitee may not be part of a delegation: the ballot of their new account would not take that weight back.
   const inFlows = new Set(flows.flatMap(({ via, target }) => [...via, target]));
   const admitted = { count: 0, weight: 0n, readdressed: 0 };
   for (const { fields } of records.of("INVITEE_ADMITTED")) {

@@ -1,4 +1,4 @@
-// Checks that the entries of a vote are in the log.
+// Checks the Merkle proof that a vote's entries are in the public log.
 import { type Checkpoint, fromBase64, toBase64 } from "../log/note";
 import { entryHash, rootOf } from "../log/tree";
 import type { Archive } from "./files/archive";

@@ -43,7 +43,7 @@ export class Findings {
   readonly wrong = new Map<Kind, Set<string>>();
   readonly limits = new Set<Limit>();
 
-  /** Whether the vote passes only because it has the first format of the log. */
+  /** Whether a check passed only because the vote was logged in the older format 1, which proves less. */
   get reliesOnFormat1(): boolean {
     return [...this.limits].some((limit) => limit !== "text" && limit !== "token");
   }

@@ -1,4 +1,5 @@
-// Checks that a JSON object of an archive has only known fields and values. `Forms` in `tally` reads the same list.
+// Validates an archive's JSON objects against the schemas ("forms") in `archive-forms.json`, so that they have only
+// known fields and values. `Forms` in `tally` uses the same list.
 import { canonicalJson } from "../../crypto/canonical-json";
 import list from "./archive-forms.json";
 import { parseJson } from "./files/archive";
@@ -35,6 +36,7 @@ function fits(value: unknown, form: Form): boolean {
   return typeof value === "object" && value !== null && !Array.isArray(value) && hasFields(value, Object.entries(form));
 }
 
+/** A key is `name`, `name?` if optional, or has a condition such as `name if other`, on another field's presence. */
 function hasFields(object: object, fields: [key: string, form: Form][]): boolean {
   const given = new Map(Object.entries(object));
   const unknown = new Set(given.keys());
@@ -47,14 +49,14 @@ function hasFields(object: object, fields: [key: string, form: Form][]): boolean
   return areKnown && unknown.size === 0;
 }
 
-/** Reads a file or a line, such as a `leaf` or a `ballot`. */
+/** Parses a file or a line, and records a finding if it does not match the named schema. */
 export function readForm(name: keyof typeof list.forms, text: string, findings: Findings): Parsed {
   const value = parseJson(text);
   findings.require(fits(value, `$${name}`), "unknown");
   return value;
 }
 
-/** Reads a record, which must also be canonical JSON. */
+/** Parses and validates a log record, which must also be canonical JSON. */
 export function readRecord(line: string, findings: Findings): Parsed {
   const record = parseJson(line);
   const form = RECORDS.get(record.kind);

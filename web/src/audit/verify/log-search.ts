@@ -65,7 +65,7 @@ async function search(
     onProgress((position - from) / (to - from));
     return leafHash(entry);
   };
-  /** Reads the entries of a range, and ties them to the root with the hashes of all others. */
+  /** Reads a range of entries, and verifies them against the root with the subtree hashes outside the range. */
   const read = async (start: number, stop: number) => {
     const known = (left: number, right: number) =>
       right <= start || left >= stop ? tiles.subtree(left, right) : right - left === 1 ? leaf(left) : null;

@@ -28,12 +28,14 @@ export interface LoggedRecord {
   fields: Readonly<Record<string, unknown>>;
 }
 
+/** Parses an ISO timestamp to epoch microseconds. */
 export const microsOf = (time: string) =>
   Date.parse(time.replace(/\.\d+/, "")) * 1000 + Math.round(Number(/\.\d+/.exec(time) ?? 0) * 1e6);
 
-/** The texts in a field of a record; none if it is missing. */
+/** The strings in a record's array field; empty if the field is missing. */
 export const textsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
 
+/** The log record just before a ballot, which names its voter. */
 interface Label {
   /** The proxy holder who has cast the ballot. */
   castBy?: unknown;
@@ -41,7 +43,7 @@ interface Label {
   revision: number;
 }
 
-/** The records that are in the log. */
+/** One vote's records in the public log, with lookups by kind. */
 export class Records {
   /** Whether the log has the vote from its beginning. */
   readonly isLogged: boolean;
@@ -147,7 +149,7 @@ function kindsOf(vote: ShownVote): unknown[] {
   ];
 }
 
-/** A vote that ran when the log began has only its later records. */
+/** Compares the shown vote with its records. A vote that started before the log existed lacks the early ones. */
 async function compare(records: Records, vote: ShownVote, hasEntries: boolean, findings: Findings): Promise<void> {
   const expectOne = (name: string, shown: Record<string, unknown>, kind: Kind) => {
     const [record, another] = records.of(name);
@@ -196,7 +198,7 @@ function checkEnd(records: Records, { result, rules: { ending, secret } }: Shown
   );
 }
 
-/** A chair moves the end only while the vote runs, and never into the past. */
+/** Whether the chair moved the vote's end only while it ran, and never into the past. */
 function areInTime(records: Records, scheduled: string): boolean {
   const over = Math.min(records.closed, ...records.of("PAPER").map(({ number }) => number));
   return records.of("END_MOVED").every(({ number, fields }, i, moves) => {

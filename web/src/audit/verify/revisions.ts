@@ -1,5 +1,5 @@
-// Checks that each undisclosed entry is a ballot that its own voter replaced. Each ballot follows its label record, so
-// the log itself determines which entries may stay undisclosed.
+// Checks that no ballot was dropped: each log entry that the archive does not disclose must be a ballot that its own
+// voter replaced. In the log, each ballot follows a label, a record that names its voter and revision.
 import type { Schemas } from "../../api/types";
 import { hasValidHash } from "../receipt";
 import type { Archive } from "./files/archive";

@@ -14,7 +14,7 @@ interface Context {
   ballots: readonly SecretBallot[];
 }
 
-/** Null if the public data are broken. The sums are null until they are decrypted. */
+/** Verifies the election data (`election.bel`). Returns null if it is invalid. `sums` is null until decrypted. */
 export async function checkSecret(
   archive: Archive,
   context: Context,

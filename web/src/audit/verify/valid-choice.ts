@@ -1,4 +1,4 @@
-// The ballot rules of the voting systems, for choices in the form that receipts have.
+// Validates a ballot's choice, as a receipt has it, against the rules of its voting system.
 import type { Rules } from "../../count/model";
 
 const MAX_POINTS = 10_000;
@@ -16,6 +16,7 @@ export function isValidChoice(choice: unknown, options: number, { system, method
     return given.every((one) => isAllowed(one) && one[1] <= maxEach) && sum > 0 && sum <= maxTotal;
   };
 
+  // `allows` says whether a rank may have several options or none, and whether an option may be ranked again.
   const isRanking = (allows: { several: boolean; empty: boolean; again: boolean }) => {
     const ranks = Array.isArray(choice) ? choice.map((rank) => [rank].flat()) : [];
     const named = new Set(ranks.flat()).size;

@@ -46,10 +46,10 @@ export interface VerifiedVote extends Signed {
   /** The fingerprint of its trustees, if it has any. */
   group: string | null;
   resultHash: string;
-  /** Whether the rules decide this secret vote without decrypting it. */
+  /** Whether this secret vote's totals must stay encrypted, because it has too few ballots or missed its quorum. */
   isSealed: boolean;
   ofMeeting: MeetingVote | null;
-  /** Null without a result, and after a discrepancy. */
+  /** The audit figures; null if the vote has no result or a check has failed. */
   statement: Statement | null;
   /** For a token vote: how each ballot was signed. `blockTime` is the time of the balances. */
   signings: ReadonlyMap<string, Signing> | undefined;

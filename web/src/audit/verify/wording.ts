@@ -1,4 +1,4 @@
-// Checks that the words of the options, and the fields of the records, fit the kind of vote.
+// Checks that the options' labels and the electorate record's fields match the kind of vote.
 import { hasRightSides } from "../../ballots/sides";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";

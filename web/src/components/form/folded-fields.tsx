@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useContext, useEffect, useRef } from "preact/hooks";
 import { FieldErrors } from "./field";
 
-/** Fields with good defaults. Unlike `Disclosure`, it always renders them, and opens if one has an error. */
+/** A collapsed group of form fields. Unlike `Disclosure`, it always renders them, and opens if one has an error. */
 export function FoldedFields({ title, children }: { title: string; children: ComponentChildren }) {
   const details = useRef<HTMLDetailsElement>(null);
   const errors = useContext(FieldErrors);

@@ -12,7 +12,7 @@ const text = messages<typeof import("../../i18n/common.en.json")>("common");
 export interface CardTally {
   ballots: number;
   voters: number;
-  /** `left` is what was measured and `right` what is needed, on one scale. */
+  /** The quorum's comparison, cross-multiplied to whole numbers: `left` is what was reached, `right` what is needed. */
   quorum: { base: string; comparison: string; measured: string; left: string; right: string; reached: boolean };
   leading: string | null;
   winners: string[];

@@ -1,4 +1,4 @@
-// Renders data that is loading.
+// Renders loaded data, or a fallback or an error in its place.
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import type { Loaded } from "../../loaded";

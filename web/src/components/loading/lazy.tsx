@@ -6,8 +6,8 @@ import { ErrorNotice } from "./error-notice";
 import { useNearViewport } from "./use-near-viewport";
 
 /**
- * A component whose code and messages are loaded when it comes near the viewport:
- * `const Comments = lazy(() => import("./comments"), ["comments"], <Skeleton />)`.
+ * Wraps a component so that its code and its translations (`areas`) load when it nears the viewport: `const Comments =
+ * lazy(() => import("./comments"), ["comments"], <Skeleton />)`.
  */
 export function lazy<P extends object>(
   load: () => Promise<{ default: ComponentType<P> }>,

@@ -8,7 +8,7 @@ export const QUIET_ZONE = 4;
 export function QrCode({ value, label }: { value: string; label: string }) {
   const [modules, setModules] = useState<readonly boolean[][] | null>(null);
   useEffect(() => {
-    // Without the picture, users type the secret that is shown next to it.
+    // If the encoder fails to load, users can still type the value that is shown next to the code.
     import("./qr-encoder").then(
       ({ encodeQr }) => setModules(encodeQr(value)),
       () => {},

@@ -9,7 +9,7 @@ export type LoadPriority = "waits" | "first" | "near";
 interface QueuedPicture {
   frame: Element;
   begin(priority: LoadPriority): void;
-  /** Called when it has loaded, has failed, or is unmounted. */
+  /** Starts the pictures that wait for this one. Called when it has loaded, has failed, or is unmounted. */
   next: () => void;
 }
 

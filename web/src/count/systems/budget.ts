@@ -23,7 +23,7 @@ export function allocateBudget(
   let waiting = scores.map((_, i) => i + 1);
   const allocations: Allocation[] = [];
 
-  /** Whether the order matters in which options with the same support are served. */
+  /** Whether options with the same support compete for the remaining money, so that their order matters. */
   const isContested = (tied: readonly number[], support: Ratio) => {
     const costs = tied.map(costOf);
     const fitting = costs.filter((cost) => cost <= left);

@@ -17,8 +17,10 @@ export class StvCount {
   readonly quota: Ratio;
   readonly rounds: Round[];
   private readonly seats: number;
+  /** The ballots of each option that is neither elected nor eliminated. */
   private readonly hopeful: Map<number, Parcel[]>;
   private readonly surpluses = new Map<number, Parcel[]>();
+  /** `won` is an option's weight when it was elected; `held` is what it keeps after its surplus has transferred. */
   private readonly won = new Map<number, Ratio>();
   private readonly held = new Map<number, Ratio>();
   /** The candidates on any ballot, if withdrawals have left a seat for each. They need no first rank. */

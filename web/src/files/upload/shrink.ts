@@ -2,7 +2,7 @@
 import { Problem } from "../../api/problem";
 import { isLongPicture } from "../../components/picture/long-picture";
 
-/** The limits that a picture is shrunk to. */
+/** The limits that a picture is shrunk to. `longest` is the length of its longer side, in pixels. */
 export interface SizeLimits {
   longest: number;
   /** Whether to crop it to a centred square, for avatars and logos. */

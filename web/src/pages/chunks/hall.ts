@@ -1,4 +1,4 @@
-// Bundles the small modules shared by the officers' pages into one chunk: see "The build" in web/README.md.
+// Bundles the modules shared by the meeting officers' pages into one chunk: see "The build" in web/README.md.
 import "../meeting/chair/order";
 import "../meeting/core/attendance-bar";
 import "../meeting/core/vote/cancel-vote-button";

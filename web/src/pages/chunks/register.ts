@@ -1,4 +1,4 @@
-// Bundles the modules that load people and space for officers into one chunk: see "The build" in web/README.md.
+// Bundles the modules that load a meeting's members and space into one chunk: see "The build" in web/README.md.
 import "../meeting/agenda/with-space-facts";
 import "../meeting/register/officer-input";
 import "../meeting/register/person-picker";

@@ -1,2 +1,2 @@
-// Bundles the modules that format a verdict's numbers into one chunk: see "The build" in web/README.md.
+// Bundles the modules that format the numbers of an audit into one chunk: see "The build" in web/README.md.
 import "../proposal/audit/statement-view";

@@ -18,7 +18,7 @@ const SIDES = [
   ["Abstain", "quiet"],
 ] as const;
 
-/** The latest accepted proposal of the first space that has one. A new platform shows a labelled example. */
+/** Shows guests the latest accepted proposal of the first showcased space that has one, or else a labelled example. */
 export default function LatestResult({ spaces: [space, ...others], singleOrganisation }: Schemas["Showcase"]) {
   const accepted = useGet(space ? "/api/v1/proposals" : null, {
     query: { spaceId: space?.id, stage: "ACCEPTED", sort: "-endsAt", limit: 20 },

@@ -19,7 +19,8 @@ export default function MemberHome() {
   const { data } = overview;
   const pending = usePages({ ...overview, data: data?.pending ?? null }, "/api/v1/users/me/pending-votes");
   const meetings = useGet("/api/v1/meetings", { query: { mine: true } }).data?.items;
-  // Split off votes cast by delegates only on the last page, so that the list keeps its "more" button.
+  // Votes in which a delegate has voted get their own section, but only once all pages are loaded: otherwise the main
+  // list could become empty and lose its "more" button.
   const delegated = pending.data?.filter((vote) => vote.delegateVoted && !pending.hasMore);
   const waiting = { ...pending, data: pending.data?.filter((vote) => !delegated?.includes(vote)) ?? null };
   const ineligibleVotes = data?.ineligible;

@@ -7,7 +7,7 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/showcase.en.json")>("showcase");
 
-/** The open votes of the organisation that the installation belongs to. */
+/** Lists the open votes on the guests' start page, if this installation serves a single organisation. */
 export default function OpenVotes({ spaceId }: { spaceId: string }) {
   const open = useGet("/api/v1/proposals", { query: { spaceId, state: "ACTIVE", sort: "endsAt", limit: 6 } });
   return open.data?.items.length === 0 ? null : (

@@ -32,6 +32,7 @@ function BallotAccess({ proposalId, token }: Schemas["BallotLinkRequest"]) {
   const [grant, setGrant] = useState<Schemas["BallotAccess"] | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);
   const [attempt, setAttempt] = useState(0);
+  // Set once the link has expired for voting. It is then opened again, for access to the result only.
   const [orResult, setOrResult] = useState(false);
   useMailLanguage(grant?.voter.locale);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new attempt reloads

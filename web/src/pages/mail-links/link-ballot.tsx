@@ -1,4 +1,4 @@
-// Shows the proposal and its ballot or result to the holder of a personal voting link.
+// Shows a proposal with its ballot or result to a user who has opened a personal voting link.
 
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";

@@ -13,7 +13,7 @@ const text = messages<typeof import("../../i18n/link.en.json")>("link");
 const POLL_INTERVAL = 4000;
 const NOT_YET = ["result-not-ready", "result-sealed"];
 
-/** The result as the holder of a personal link may see it: totals, and no ballot. */
+/** Shows a vote's result to a user who has opened a personal link. It shows totals, but no single ballots. */
 export default function LinkResult({ proposal }: { proposal: Schemas["Proposal"] }) {
   const loaded = useGet("/api/v1/proposals/{id}/result", { path: { id: proposal.id } });
   const code = loaded.problem instanceof Problem ? loaded.problem.code : "";

@@ -20,8 +20,8 @@ const PAGES = {
 };
 
 /**
- * The page that links in mails open. It picks a component by the kind of link. Opening it changes nothing, because mail
- * programs open links by themselves.
+ * The landing page of links in e-mails. It picks a component by the kind of link. Opening the page changes nothing,
+ * because some mail programs open links automatically.
  */
 export default function MailLinkPage() {
   const token = useLinkToken();

@@ -50,7 +50,7 @@ function OpenedLink({ meetingId, token, children }: Props & { token: string }) {
   return <Fragment key={String(neededAccess === null)}>{children(neededAccess && opened.grant)}</Fragment>;
 }
 
-/** Retries until the server answers. Later it reports only refusals, because the page handles network errors. */
+/** Exchanges the link, with retries. Renewals report only permanent errors; the page handles network errors. */
 function useOpenedLink(meetingId: string, token: string) {
   const [opened, setOpened] = useState<OpenedMeetingLink | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);

@@ -10,8 +10,8 @@ import { beginsWith, keepSheet, readSheet } from "../../trustee/sheet";
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
 /**
- * The page that a recovery sheet's QR code opens. It sends nothing to the server. Anyone can forge such a link, so the
- * sheet is stored only after the user types the start of the printed code.
+ * The page that the QR code on a trustee's printed key backup (recovery sheet) opens. It sends nothing to the server.
+ * Anyone can forge such a link, so the code is stored only after the user types its start from the paper.
  */
 export default function TrusteeLinkPage() {
   const [sheet] = useState(() => readSheet(location.href));

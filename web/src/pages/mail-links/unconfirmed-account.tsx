@@ -17,7 +17,10 @@ interface Props {
   onReject(): void;
 }
 
-/** Joins with an unconfirmed account that has the invited e-mail address. The password proves ownership. */
+/**
+ * Lets an invitee join with an existing account whose e-mail address matches the invitation but is not confirmed. They
+ * prove that the account is theirs by its password.
+ */
 export function UnconfirmedAccount({ address, handle, onJoin, onReject }: Props) {
   const isSignedIn = useStore(account)?.handle === handle;
   const [step, setStep] = useState<SecondStep | null>(null);

@@ -32,7 +32,7 @@ const storageKey = () => `link${location.pathname.replace(/\/minutes$/, "")}`;
 function takeToken(): string {
   const { pathname, search, hash } = location;
   const key = storageKey();
-  // Shorter fragments are anchors.
+  // A shorter fragment is an anchor such as `#vote`, not a token.
   if (hash.length > 10 && tabStorage.setItem(key, hash.slice(1))) {
     history.replaceState(history.state, "", pathname + search);
   }

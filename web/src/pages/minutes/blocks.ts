@@ -1,4 +1,4 @@
-// Builds blocks of a PDF that stay within the limits of the API and of a sheet of paper.
+// Builds the blocks of a PDF (paragraphs and tables), split so that they fit the API's size limits and the page.
 import type { Schemas } from "../../api/types";
 
 export type Block = Schemas["PdfBlock"];

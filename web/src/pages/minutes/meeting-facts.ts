@@ -1,4 +1,4 @@
-// Describes how a meeting's vote was held, and which numbers only its tellers vouch for.
+// Builds the rows of the minutes that say how a meeting's vote was held, and what its tellers counted on paper.
 import type { Schemas } from "../../api/types";
 import { messages } from "../../i18n/messages";
 import { formatList } from "../../i18n/numbers";
@@ -18,7 +18,7 @@ export function waysOf({ meeting }: Schemas["Proposal"], { paper, result: { cast
   return [...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])];
 }
 
-/** The table rows; none outside a meeting. Omits a ballot box's totals, which could reveal choices if few voted. */
+/** The table rows; none outside a meeting. Omits the paper ballots' totals, which could reveal choices if few voted. */
 export function meetingFacts(
   proposal: Schemas["Proposal"],
   view: Schemas["ResultView"],

@@ -1,4 +1,4 @@
-// Loads who voted and who was represented. It uses only data visible to the reader, and drops the choices.
+// Loads, for the minutes, who voted and who was represented. It uses only data that the user may see, and no choices.
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 
@@ -11,7 +11,7 @@ export interface Participant {
   name: string | null;
   /** The part of the person's own weight that was cast. */
   weight: bigint;
-  /** The names of the proxies who cast that weight; empty if the person voted. */
+  /** The names of the proxy holders who cast that weight; empty if the person voted themselves. */
   proxies: (string | null)[];
 }
 

@@ -1,4 +1,5 @@
-// Builds the verdict section of the minutes: a vote's margin, and who must be trusted for its weight.
+// Builds the audit section of the minutes: a vote's margin, and how much of its weight rests on trust in the platform
+// or the meeting's officers.
 import "../chunks/statement";
 import { statementOf } from "../../audit/statement/statement";
 import { messages } from "../../i18n/messages";

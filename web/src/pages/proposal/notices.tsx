@@ -64,7 +64,7 @@ function StoppedNotice({ message, stop }: { message: Parameters<typeof text>[0];
   );
 }
 
-/** The platform gives its reason in English. */
+/** Maps the platform's English cancel reason to the key of a translated message. */
 function failureOf(reason: string | null | undefined) {
   const kinds = [
     ["too many holders", "holders"],

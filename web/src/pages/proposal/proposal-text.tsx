@@ -6,7 +6,7 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-/** A text up to this height is never clipped, in pixels. */
+/** A text up to this height is never clipped. */
 const SHORT_TEXT = 360;
 
 /** On a phone, a long text is clipped while voting is open, so that the ballot is in view. */

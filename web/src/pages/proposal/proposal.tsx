@@ -41,7 +41,7 @@ const VersionHistory = lazy(
 );
 const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"], <ReservedSpace />);
 
-/** A longer title is set smaller, to leave a phone room for the ballot. */
+/** A title with more characters gets a smaller font, to leave room for the ballot on a phone. */
 const LONG_TITLE = 80;
 
 /** The page of one proposal: its text, vote, actions, timeline and discussion. */
@@ -108,7 +108,7 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
   const { kind } = context;
   const mayEnd = proposal.state === "ACTIVE" && kind.isEndedByAdmins && canManage(context.role);
   const isDraft = proposal.state === "DRAFT";
-  // A link to a comment moves the focus there, which must not wait for the vote.
+  // If the URL links to a comment, show the discussion at once instead of waiting for the vote to load.
   const isLinked = location.hash !== "" && !isLinkToVote();
   const vote = (
     <div class="proposal-main proposal-vote">

@@ -13,7 +13,7 @@ const purpose = () => (["vote", "open-result", "result"] as const).find((name) =
 
 export const isLinkToVote = (): boolean => purpose() !== undefined;
 
-/** Focuses an element, and scrolls to `top`. */
+/** Focuses the element that matches `selector`, and scrolls to the one that matches `top`. */
 function goTo(selector: string, top = selector): void {
   document.querySelector(top)?.scrollIntoView();
   document.querySelector<HTMLElement>(selector)?.focus({ preventScroll: true });
@@ -21,7 +21,7 @@ function goTo(selector: string, top = selector): void {
 
 interface Props {
   title: string;
-  /** Without a text above the vote, the heading of the page stays in view. */
+  /** Whether the proposal's text is above the vote. If not, the page's heading stays in view. */
   followsText: boolean;
   children: ComponentChildren;
 }

@@ -1,6 +1,6 @@
 import { LegalDocument } from "./legal-document";
 
-/** The operator's imprint. */
+/** The page with the imprint (legal notice) of the platform's operator. */
 export default function ImprintPage() {
   return <LegalDocument page="imprint" />;
 }

@@ -58,7 +58,7 @@ function RequestRow({ request, space: { slug, token } }: { request: Schemas["Joi
   const admit = async () => {
     const body = { role: INVITATION_DEFAULTS.role };
     const { data } = await api.post("/api/v1/spaces/{idOrSlug}/join-requests/{userId}/admit", { path, body });
-    // People who were removed come back with the weight 0.
+    // A member who was removed earlier rejoins with the weight 0, and so cannot vote.
     setAnswer(data.weight === "0" && !token ? "voteless" : "admitted");
   };
   const refuse = async () => {

@@ -1,4 +1,4 @@
-// Arranges the entries of a space's list in three sections, each sorted by date.
+// Sorts the votes and meetings in a space's list into three sections, each ordered by date.
 import type { Schemas } from "../../api/types";
 import { shownState } from "../../components/text/badge";
 

@@ -33,9 +33,9 @@ export interface ArchiveCheckProps {
   isOfLog?: IsOfLog | undefined;
   /** The name of a space, for the report; null if the reader may not see it. */
   spaceNameOf?(id: string): Promise<string | null>;
-  /** The platform's names of the people in a vote. Without it, the reader can choose a file of names. */
+  /** Loads the names of a vote's people from the platform. Without it, the user can choose a file of names. */
   loadNames?: ((voteId: string) => Promise<Names>) | undefined;
-  /** Whether it is one of many checks on a page, and shows only its verdict and its results. */
+  /** Set if this is one of many checks on a page. It then shows only the verdict and the results. */
   isPart?: boolean;
   /** Called with the outcome, or with null if the archive could not be checked. */
   onChecked?(checked: CheckedArchive | null): void;

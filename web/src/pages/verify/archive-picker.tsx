@@ -4,7 +4,7 @@ import { messages } from "../../i18n/messages";
 
 const text = messages<typeof import("../../i18n/check.en.json")>("check");
 
-/** Takes an archive from the disk: its ZIP file, or all files of the folder that it was unpacked to. */
+/** A file input for a vote's or meeting's archive: its ZIP file, or all of its unpacked files. */
 export function ArchivePicker({ onPick }: { onPick(source: ArchiveSource): void }) {
   const id = useId();
   const pick = (files: File[]) => files[0] && onPick(files.length === 1 ? files[0] : files);

@@ -1,4 +1,4 @@
-// Checks the archive of a vote or of a meeting, whichever it is.
+// Verifies the archive (ZIP file) of a vote or a meeting, and optionally compares it with the public log.
 import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
 import type { ArchiveSource } from "../../audit/verify/files/archive";
 import type { ShownVote } from "../../audit/verify/records";
@@ -34,6 +34,7 @@ export async function checkArchive(
   };
 }
 
+/** Whether the archive could be read and no check failed. */
 export const isSound = ({ read, findings }: Verification<Signed>): boolean =>
   read !== null && findings.wrong.size === 0;
 

@@ -8,7 +8,7 @@ import { distinctTitles } from "./distinct-titles";
 
 const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 
-/** Shows a meeting's logged notice, and which outcomes depend on trusting the platform or the officers. */
+/** Shows a meeting's notice from the public log, and which outcomes depend on trusting the platform or officers. */
 export default function MeetingSummary({ notice, votes, canceled, corrections }: VerifiedMeeting) {
   const statements = votes.flatMap(({ statement }) => statement ?? []);
   const titles = distinctTitles(statements.map(({ title }) => title));

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Loaded } from "../../loaded";
 
-/** The outcome of `load`, which runs again when `key` changes. */
+/** Runs `load`, and again when `key` changes. Returns its data or error, and a function to retry. */
 export function useLoaded<T>(load: () => Promise<T>, key: unknown): Loaded<T> {
   const [state, setState] = useState<{ key: unknown; data?: T; problem?: Error } | null>(null);
   const [attempt, setAttempt] = useState(0);

@@ -56,7 +56,7 @@ interface Props {
   corrects: string | null;
 }
 
-/** The one form that writes and publishes a proposal. */
+/** The form that writes, saves and publishes a proposal. */
 export default function DraftForm({ space, member, settings, saved, source, corrects }: Props) {
   const keyOf = useIdempotencyKey();
   const [session] = useState(() => new DraftSession(space.id, saved ?? null, keyOf));

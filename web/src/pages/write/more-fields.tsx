@@ -1,4 +1,4 @@
-// The settings of a draft that have a default.
+// The "more settings" part of the proposal form: start time, labels and voting rules.
 import { Checkbox } from "../../components/form/checkbox";
 import { Field } from "../../components/form/field";
 import { formatZone } from "../../i18n/dates";

@@ -18,6 +18,7 @@ interface Props {
   query: URLSearchParams;
 }
 
+/** The page for a new proposal in one space: its form, or the reason why the user may not propose there. */
 export function NewProposal({ member, canChange, query }: Props) {
   const corrects = query.get("correct");
   const id = corrects ?? query.get("copy");

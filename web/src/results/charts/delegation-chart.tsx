@@ -19,7 +19,7 @@ interface Props {
   PersonView: ComponentType<{ id: string; address?: string | null | undefined }>;
 }
 
-/** Whole amounts without a unit are votes. */
+/** Formats a weight. A whole amount without a unit is written as a number of votes. */
 function votesOf(weight: bigint, scale: WeightScale): string {
   const one = unitWeight(scale);
   return scale.weightUnit || weight % one !== 0n ? formatWeight(weight, scale) : text("votes", { count: weight / one });

@@ -16,7 +16,7 @@ import { percent, xPercent } from "./geometry";
 
 const text = messages<typeof import("../../i18n/result.en.json")>("result");
 
-/** The pairwise matrix of a Copeland or Schulze vote. Picking two options shows their duel and strongest paths. */
+/** The pairwise matrix of a Copeland or Schulze vote. Picking two options compares them head to head (a "duel"). */
 export function PairwiseChart({ result, rules, scale }: { result: ResultDocument; rules: Rules; scale: WeightScale }) {
   const pairs = (result.pairs ?? []).map((row) => row.map(BigInt));
   const first = (result.winners[0] ?? result.tied[0] ?? 1) - 1;

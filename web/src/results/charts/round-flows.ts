@@ -1,4 +1,5 @@
-// Computes the lanes and vote transfers that the rounds chart draws. Its numbers may be rounded.
+// Computes the data of the runoff and STV chart: a row (lane) for each option, and the votes that transfer between
+// rounds. The numbers are floating-point, so they are only for drawing.
 import { maxRatio, Ratio, sumRatios } from "../../count/ratio";
 import type { Round } from "../../count/systems/rounds";
 
@@ -11,7 +12,7 @@ export interface Lane {
   choices: number[];
   /** The lane's weight in each round. */
   weights: number[];
-  /** The round in which it won or left, from 0; -1 if it did neither. */
+  /** The round, from 0, in which it was elected or eliminated; -1 if it was not. */
   elected: number;
   eliminated: number;
 }
@@ -49,7 +50,7 @@ export function roundFlowsOf(rounds: readonly Round[], options: number): RoundFl
   return { lanes, flows };
 }
 
-/** The strongest options first, as people read from the top. */
+/** Assigns the options to lanes, the strongest first. */
 function groupsOf(rounds: readonly Round[], options: number): number[][] {
   const best = (choice: number) =>
     maxRatio(

@@ -15,7 +15,7 @@ const text = messages<typeof import("../../i18n/result.en.json")>("result");
 
 const BLOCK = 16;
 const HEIGHT = 250;
-/** Room for text of the usual size: above the lanes, below a block, and for two lines of a name. */
+/** Heights in pixels at the default text size: above the lanes, below a block, and for two lines of a name. */
 const [HEAD, CAPTION, NAME] = [26, 28, 36];
 /** Minimum widths: of the names column, of the last round, and of every other round. */
 const [NAMES, LAST, STEP] = [92, 68, 76];
@@ -30,7 +30,7 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
   const { lanes, flows } = roundFlowsOf(rounds, scores.length);
   const goal = quota ? Ratio.parse(quota) : half(rounds.at(-1)?.continuing ?? "0");
   const line = goal.toNumber();
-  // The line is drawn where an option came near it.
+  // The weight that each lane needs room for. It includes the goal line if the option reached more than half of it.
   const highest = lanes.map((lane) => {
     const { choices } = lane;
     const maxWeight = Math.max(...lane.weights);

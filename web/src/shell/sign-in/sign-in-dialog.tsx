@@ -20,7 +20,7 @@ import { type SignInOffers, useSignInOffers } from "./use-sign-in-offers";
 
 const text = messages<typeof import("../../i18n/sign-in.en.json")>("sign-in");
 
-/** The sign-in dialog. It offers a mail first, because invited members have no password. */
+/** The sign-in dialog. It offers sign-in by e-mail first, because invited members have no password. */
 export default function SignInDialog({ onClose }: { onClose(): void }) {
   const [step, setStep] = useState<SecondStep | null>(null);
   const [wantsPassword, setWantsPassword] = useState(false);

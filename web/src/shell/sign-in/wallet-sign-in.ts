@@ -6,7 +6,7 @@ export async function signIn(chainId: number): Promise<void> {
   try {
     await signInWithWallet(await connect(), chainId);
   } catch (failure) {
-    // The next try offers the other installed wallets again.
+    // Disconnects, so that the next attempt offers all installed wallets again.
     disconnect();
     throw failure;
   }

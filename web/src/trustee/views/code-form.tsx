@@ -18,7 +18,7 @@ interface Props {
   onSheet(sheet: Sheet): Promise<unknown>;
 }
 
-/** Asks for a trustee's recovery sheet: its code, or the saved file. */
+/** Asks for a trustee's recovery code, either typed or as the saved file of their recovery sheet. */
 export function CodeForm({ action, isRight, onSheet }: Props) {
   const id = useId();
   const describeError = useDescribeError();

@@ -18,7 +18,7 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** A trustee's recovery sheet with all that this device knows now, to print or to save. */
+/** A trustee's recovery sheet, to print or save: their secret code, and the fingerprints stored on this device. */
 export function PrintedSheet({ spaceName, code, children }: Props) {
   const { displayName, handle } = account.value ?? {};
   const { group, logKey } = new TrusteeMemory(code);

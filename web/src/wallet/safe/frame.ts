@@ -1,6 +1,6 @@
-// Tells whether the page runs as a Safe App, in a frame of Safe's web app.
+// Detects whether the page runs as a Safe App, in a frame of the web app of Safe, the multisig wallet.
 
-/** The gateway names it if the operator allows that frame. */
+/** Safe's origin. The gateway writes it into the page if the operator allows that frame. */
 export const safeOrigin = document.getElementById("safe-origin")?.getAttribute("content") ?? undefined;
 
 export const isInSafe = safeOrigin !== undefined && parent !== self;

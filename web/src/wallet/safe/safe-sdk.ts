@@ -1,4 +1,4 @@
-// Answers the calls of a wallet (EIP-1193) through Safe's SDK. Only a page in Safe's frame loads this file.
+// Implements a wallet provider (EIP-1193) on top of Safe's SDK. Only a page in Safe's frame loads this file.
 import SafeAppsSDK, { type SignMessageResponse } from "@safe-global/safe-apps-sdk";
 import type { Provider } from "../provider";
 
@@ -44,7 +44,7 @@ function methodsOf(sdk: SafeAppsSDK): Record<string, (...params: never[]) => Pro
   };
 }
 
-/** Empty until enough owners have signed. A Safe that insists on signing on the chain then accepts "0x". */
+/** The signature; empty until enough owners have signed. Returns "0x" once a Safe has signed on the chain instead. */
 async function signatureOf(sdk: SafeAppsSDK, answer: SignMessageResponse & { signature?: string }): Promise<string> {
   if ("messageHash" in answer) {
     return answer.signature || sdk.safe.getOffChainSignature(answer.messageHash);

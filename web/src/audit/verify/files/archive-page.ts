@@ -1,9 +1,9 @@
-// Checks that the archive's page for people shows the vote as it is. `ArchivePage` in `tally` writes it.
+// Checks that an archive's `readme.html` shows the vote correctly. `ArchivePage` in `tally` writes that page.
 import type { ResultDocument } from "../../../count/model";
 import { sha256Hex } from "../../../crypto/sha256";
 import type { ShownVote } from "../records";
 
-/** The page with empty slots. */
+/** The SHA-256 of the page with its slots emptied. */
 const TEMPLATE = "7e20675a2e599d4b252c4793ac280215d37740bb7d22e828ce3f216cf3a264d1";
 const SLOT = /(<!-{2}\[-->)(.*?)(<!-{2}\]-->)/gs;
 

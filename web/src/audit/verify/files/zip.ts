@@ -13,7 +13,7 @@ const LONGEST_COMMENT = 0xffff;
 const [STORED, DEFLATED] = [0, 8];
 const UNICODE_PATH = 0x7075;
 
-/** Files are found in any folder and either case. */
+/** Strips the folder and lowercases the name, so that files are found in any folder and in either case. */
 export const baseName = (path: string): string => path.replace(/^.*[/\\]/s, "").toLowerCase();
 
 export async function listZip(zip: Blob): Promise<PackedFile[]> {

@@ -14,14 +14,14 @@ export interface MeetingVote {
   flows: Electorate["flows"];
   /** The ids of all members who have a ballot. */
   voters: readonly string[];
-  /** The voters who cast their ballot themselves. */
+  /** The voters whose ballot was not cast by a proxy holder. */
   ownVoters: readonly string[];
-  /** The members who cast a ballot: their own, or a proxy giver's. */
+  /** The members who submitted a ballot: for themselves, or as a proxy holder for another member. */
   senders: readonly string[];
   present: { voters: string; weight: string };
   excluded: readonly string[];
   admitted: Electorate["admitted"];
-  /** The ballots that rest on the tellers' word. */
+  /** The paper ballots, which rest on trust in the tellers. */
   onPaper: Sheet["cast"];
   notes: Set<Remark>;
 }

@@ -1,4 +1,5 @@
-// Checks the tellers' sheet, and that exactly its rows are the ballots after the end.
+// Checks the tellers' sheet, their record of a vote's paper ballots. The ballots that were logged after the vote's end
+// must match its rows exactly.
 import type { Schemas } from "../../../api/types";
 import type { Sums } from "../../../count/model";
 import { addCast, urnFits } from "../../../count/urn";
@@ -53,7 +54,7 @@ export class Sheet {
     this.cast = addCast(this.cast, { weight, ballots: weight > 0n ? 1n : 0n });
   }
 
-  /** Checks that the sheet is complete. Returns the urn's totals; null if there are none or they do not fit. */
+  /** Checks that each row has a ballot. Returns the anonymous (urn) totals; null if absent or invalid. */
   finish(voters: ReadonlyMap<string, unknown>, castBy: ReadonlyMap<string, string>): Sums | null {
     const { setAside, totals, blank } = this.record.fields;
     const isWhole =

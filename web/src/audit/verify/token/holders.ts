@@ -1,5 +1,5 @@
-// Checks the ballots that proxy holders cast for givers: each needs a delegation of the giver's whole weight, and must
-// precede the giver's own ballots.
+// Checks the ballots that proxy holders cast for other members (givers). Each needs a delegation of the giver's whole
+// weight, and must precede the giver's own ballots.
 import type { Schemas } from "../../../api/types";
 import type { Rules } from "../../../count/model";
 import type { Electorate } from "../electorate";

@@ -1,4 +1,5 @@
-// Checks each ballot's wallet signature, like `SignatureCheck` in Java. Contract signatures would need an RPC node.
+// Checks the wallet signature of each ballot in a token vote, like `SignatureCheck` in Java. Signatures of contract
+// wallets are not verified, because that needs an RPC node.
 import { fromHex, sha256Hex } from "../../../crypto/sha256";
 import {
   type BallotContent,
@@ -13,7 +14,7 @@ import { hashOf, recoverAddress } from "./token-keys";
 
 type KeySigning = "KEY" | "KEY_WITHOUT_TIME";
 
-/** How a ballot was signed: by a key, with or without the time of the balances, or by a contract. */
+/** How a ballot was signed: by a key (whose message may lack the time of the balance snapshot), or by a contract. */
 export type Signing = KeySigning | "CONTRACT_UNCHECKED";
 
 const MAX_SIGNATURE_BYTES = 8192;
@@ -24,7 +25,7 @@ export const isBlockNumber = (field: unknown): field is string =>
 
 /**
  * Returns how each ballot was signed, by voter id. Omits invalid signatures.
- * @param frozenAt the block of the electorate
+ * @param frozenAt the number of the block at which the balances were read
  */
 export async function checkSignatures(
   archive: Archive,

@@ -1,4 +1,4 @@
-// The checks of a token vote that need no RPC node. `./dao verify --rpc` does the rest.
+// Checks a vote of ERC-20 token holders as far as possible without an RPC node. `./dao verify --rpc` does the rest.
 import type { Rules } from "../../../count/model";
 import { contentHashOf } from "../../../wallet/typed-ballot";
 import { walletId } from "../../../wallet/wallet-id";

@@ -27,8 +27,8 @@ export function withPreference(
 }
 
 /**
- * Saves each change, in sequence, because each request needs the previous ETag. A failure reverts the change and calls
- * `onFailure`. `read` and `tag` are the latest loaded state, used unless a save is pending.
+ * Saves changes one at a time, because each request needs the previous ETag. A failure reverts the change and calls
+ * `onFailure`. `loaded` and its ETag `tag` are the server's latest state, used unless a save is pending.
  */
 export function usePreferences(loaded: Preferences, tag: string | null, onFailure: (problem: Error) => void) {
   const [shown, setShown] = useState(loaded);

@@ -24,7 +24,7 @@ export function SpaceMembership({ person, slug, isMe, children }: Props) {
   // Not from the lookup cache: the decimals must be as fresh as the weight.
   const space = useGet("/api/v1/spaces/{idOrSlug}", { path: { idOrSlug: slug } }).data;
   const reader = useMembership(slug);
-  // The search matches parts of handles, so the first hit may be someone else.
+  // The search also matches parts of handles, so it loads many members and picks this person by id.
   const found = useGet("/api/v1/spaces/{idOrSlug}/members", {
     path: { idOrSlug: slug },
     query: { q: person.handle, limit: 100 },

@@ -100,7 +100,7 @@ function NotificationAddress({ wallet }: Props) {
   );
 }
 
-/** Runs `action`. If the server requires a recent sign-in, lets the wallet sign in and runs it again. */
+/** Runs `action`. If the server requires a recent sign-in, signs in again with the wallet and retries it. */
 async function withRecentSignature(
   { chainId, address }: Schemas["Wallet"],
   action: () => Promise<unknown>,

@@ -4,7 +4,7 @@ import { slugify } from "../../../i18n/slugify";
 const MAX_LENGTH = 32;
 const PATTERN = /^[a-z0-9_-]{3,32}$/;
 
-/** Capitals are allowed, because the form sends lower case. */
+/** Whether the typed handle is valid. Capitals are allowed, because the form converts them to lower case. */
 export function isValidHandle(written: string): boolean {
   return PATTERN.test(written.trim().toLowerCase());
 }

@@ -19,7 +19,7 @@ export interface Registered {
   isClaimed: boolean;
 }
 
-/** Lets the page track a registration while it runs. */
+/** Runs the registration `work`, so that the parent page knows when it starts and what it returns. */
 export type RunRegistration = (work: () => Promise<Registered>) => Promise<void>;
 
 export function RegisterForm({ create }: { create: RunRegistration }) {

@@ -21,6 +21,7 @@ interface Props {
   /** The user's existing delegations. */
   sets: readonly Schemas["DelegationSet"][];
   scope: DelegationScope;
+  /** The delegates that are selected at first. */
   people: readonly DelegateShare[];
 }
 

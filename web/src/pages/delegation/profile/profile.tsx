@@ -22,7 +22,7 @@ const TokenProfile = lazy(
   "at-once",
 );
 
-/** The profile of a delegate in a space. `who` is an account's id, or an address in a token space. */
+/** The profile of a delegate in a space. `who` is an account's id or, in a token space, a wallet address. */
 export default function DelegateProfilePage({ params: { slug = "", who = "" } }: PageProps) {
   const overview = useSpaceOverview(slug);
   const isId = /^[\da-f-]{36}$/i.test(who);

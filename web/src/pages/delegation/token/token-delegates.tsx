@@ -27,7 +27,7 @@ interface Props {
   token: Token;
 }
 
-/** The delegates of a token. A holder delegates to one of them, or to any address, without signing in. */
+/** Lists an ERC-20 token's delegates. Token holders can delegate to any wallet address, without signing in. */
 export default function TokenDelegates({ space, token }: Props) {
   const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", { path: { idOrSlug: space.id } });
   const delegation = useDelegation(token, space.id);

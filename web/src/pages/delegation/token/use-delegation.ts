@@ -1,4 +1,4 @@
-// Sends a delegation transaction from the connected wallet, and polls until it takes effect on the chain.
+// A hook that delegates an ERC-20 token's votes from the connected wallet, and polls until the chain shows the change.
 
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
@@ -26,7 +26,7 @@ export interface Delegation {
   holder: string | null;
   /** The wallet's delegate, or its own address if it has none. Null until loaded. */
   current: string | null;
-  /** The block time of the server's daily snapshot, if that is used because the wallet is on another chain. */
+  /** The time of the server's daily snapshot, if `current` comes from it because the wallet is on another chain. */
   readAt: string | null;
   /** Counts the `delegate` calls that needed no transaction, because the delegate was already set. */
   skipped: number;

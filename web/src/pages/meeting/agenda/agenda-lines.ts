@@ -7,7 +7,7 @@ import { markedRoles } from "./reading/marked-list";
 import { CAPTION, type Line, linesOf, PAGE_NUMBER, type Role, startsLower } from "./reading/pasted-lines";
 import { mainLevel, plainRoles, withPlainTitles } from "./reading/plain-list";
 
-/** Longer texts are no agenda, and would take long to read at each keystroke. */
+/** Later lines are not parsed: no agenda is that long, and parsing runs at each keystroke. */
 const MAX_LINES = 400;
 
 export interface Agenda {
@@ -41,7 +41,7 @@ export function readAgenda(pasted: string, taken: readonly string[] = []): Agend
     } else {
       const { mark, level } = lines[i] as MarkedLine;
       const sibling = indent === all[i - 1]?.indent && above?.level;
-      // "Motion 1" is the title, unless one follows on the next line.
+      // A line that only says "Motion 1" is itself the title, unless the title follows on the next line.
       const isTitle = !mark || (mark.form === "word" && mark.title === "" && roles[i + 1] !== "joined");
       items.push({
         title: isTitle ? text : mark.title,
@@ -54,7 +54,7 @@ export function readAgenda(pasted: string, taken: readonly string[] = []): Agend
   return { ...agenda, entries: numbered(titled) };
 }
 
-/** Finds each line's mark and role. Blanks page numbers, and leaves out the cover letter above a caption. */
+/** Finds each line's number or bullet and its role. Drops page numbers and the cover letter above "Agenda". */
 function readList(pasted: readonly Line[]): { lines: MarkedLine[]; roles: Role[] } {
   const lines = withMarks(pasted.map((line) => (PAGE_NUMBER.test(line.text) ? { ...line, text: "" } : line)));
   const caption = lines.findIndex(

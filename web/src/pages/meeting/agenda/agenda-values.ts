@@ -12,16 +12,16 @@ export interface AgendaItem extends ItemValues {
   /** Identifies the item when its line moves. */
   key: number;
   number: string;
-  /** The last parse of the item's line. A stored title or number is kept until this changes. */
+  /** The last parse of the item's line. A saved title or number is kept until the line changes. */
   line: Pick<AgendaEntry, "title" | "number">;
 }
 
 export interface AgendaValues {
   lines: string;
-  /** The lines that were made items by hand. */
+  /** Lines that the user turned into items, although the parser had not read them as items. */
   taken: readonly string[];
   items: readonly AgendaItem[];
-  /** Items with settings whose lines are gone. A line that is cut and pasted elsewhere gets them back. */
+  /** Items with settings whose lines were deleted. A line that is pasted back gets its settings back. */
   removed: readonly AgendaItem[];
 }
 
@@ -44,7 +44,7 @@ export function agendaOf(stored: readonly ItemRequest[], facts: SpaceFacts): Age
   return { ...NO_AGENDA, lines, items };
 }
 
-/** Numbers are sent only if one of them differs from its position. */
+/** Builds the items' requests. Numbers are sent only if one of them differs from its position. */
 export function agendaRequest({ items }: AgendaValues, facts: SpaceFacts): ItemRequest[] {
   const hasOwnNumbers = items.some(({ number }, i) => number !== String(i + 1));
   return items.map((item, i) => {
@@ -101,6 +101,6 @@ function guessedKind(entries: readonly AgendaEntry[], at: number): ItemKind | nu
   const { title, parent } = entries[at] as AgendaEntry;
   const kind =
     entries[at + 1]?.parent === at ? "heading" : (guessKind(title) ?? guessKind(entries[parent ?? -1]?.title ?? ""));
-  // A motion keeps the majority of its space.
+  // A yes/no motion gets no guessed kind, so that it keeps the space's default majority.
   return kind === "basic" ? null : kind;
 }

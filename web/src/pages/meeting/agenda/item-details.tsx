@@ -26,7 +26,7 @@ interface Props {
   change(changed: Partial<ItemValues>): void;
 }
 
-/** The options of an item, and its folded text, documents, rules and exclusions. */
+/** An agenda item's voting system and options, and a collapsed part with its text, rules and excluded voters. */
 export default function ItemDetails({ path, item, register, change }: Props) {
   const facts = useSpaceFacts();
   const { space, settings, size } = facts;

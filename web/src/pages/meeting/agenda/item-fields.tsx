@@ -13,21 +13,21 @@ const writeText = messages<typeof import("../../../i18n/write.en.json")>("write"
 const ItemDetails = lazy(() => import("./item-details"), ["editor", "meeting-officers", "rules"], null, "at-once");
 
 interface Props<T> {
-  /** The beginning of the fields' names. */
+  /** The prefix of the field names, such as "items[2].". */
   path: string;
-  /** The label of the menu. */
+  /** The label of the menu that selects the kind of vote. */
   label: string;
   item: T;
-  /** With the meeting's register, people who are only invited can be excluded too. */
+  /** The meeting's member register. If given, invitees who have not joined can be excluded from the vote too. */
   register?: Register | undefined;
   onChange(item: T): void;
 }
 
-/** The kind of an item's vote, and below it the fields of a single vote. It needs `WithSpaceFacts` above it. */
+/** The form of one agenda item: its kind of vote and that vote's fields. Must be inside `WithSpaceFacts`. */
 export function ItemFields<T extends ItemValues>(props: Props<T>) {
   const { path, label, item, register } = props;
   const { settings } = useSpaceFacts();
-  // An upload ends later, when other fields may have changed.
+  // File uploads call `change` when they finish, so it must read the latest props to keep newer edits.
   const latest = useRef(props);
   latest.current = props;
   const change = (changed: Partial<ItemValues>) =>

@@ -1,4 +1,4 @@
-// The short menu of an item: no vote, yes/no with its majority, an election, or another method.
+// The kinds of agenda item: a heading (no vote), yes/no with one of three majorities, election, or other.
 
 import type { Schemas } from "../../../api/types";
 import { withKind } from "../../write/draft/draft-values";
@@ -27,12 +27,12 @@ const kindOfShare = ({ comparison, numerator, denominator }: Approval) =>
 
 const usualApproval = (settings: Settings) => effectiveRules(null, settings).approval ?? HALF;
 
-/** An election has a majority only if it asks for one, whatever the space's rule for motions. */
+/** The item's required majority. Without its own, yes/no uses the space's default and other systems use half. */
 export function approvalOf({ system, rules }: ItemValues, settings: Settings): Approval {
   return rules.approval ?? (system === "basic" ? usualApproval(settings) : HALF);
 }
 
-/** Null for a majority of its own that the menu does not offer. */
+/** The item's entry in the menu of kinds, or null if it has a custom majority that the menu does not offer. */
 export function kindOf(item: ItemValues, settings: Settings): ItemKind | null {
   if (item.isHeading || item.system !== "basic") {
     return item.isHeading ? "heading" : item.system === "election" ? "election" : "other";
@@ -44,7 +44,7 @@ export function kindOf(item: ItemValues, settings: Settings): ItemKind | null {
   return kindOfShare(approval) ?? (isUsual ? "basic" : null);
 }
 
-/** An item without a vote keeps its settings, in case it gets one again. */
+/** Changes the item's kind. A heading keeps its vote settings, in case it becomes a vote again. */
 export function withItemKind(item: ItemValues, kind: ItemKind, settings: Settings): ItemValues {
   if (kind === "heading") {
     return { ...item, isHeading: true };
@@ -63,7 +63,7 @@ export function withItemKind(item: ItemValues, kind: ItemKind, settings: Setting
   return { ...next, rules: isUsual ? rules : { ...rules, approval } };
 }
 
-/** Unlike a single vote, an item keeps its title and its quorum. */
+/** Changes the item's voting system. Unlike a standalone vote, it keeps its title and attendance quorum. */
 export function withSystem(item: ItemValues, system: ItemValues["system"], settings: Settings): ItemValues {
   const next = withKind(item, system, settings);
   const { quorum } = item.rules;

@@ -1,4 +1,4 @@
-// Converts between an item of the agenda and the values of its fields, which are those of a single vote.
+// Converts between an agenda item in the API and its form values, which extend those of a standalone vote.
 
 import { type FieldProblem, Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
@@ -23,7 +23,7 @@ export interface ItemValues extends MotionValues {
   isHeading: boolean;
   /** The members who may not vote on it. */
   excluded: string[];
-  /** Whether any of its fields was used. Until then, its kind follows its title. */
+  /** Whether the user has changed any field. Until then, the item's kind is guessed from its title. */
   isEdited: boolean;
   /** The item as the server has it. */
   stored: ItemRequest | null;
@@ -65,7 +65,7 @@ export function itemValuesOf(stored: ItemRequest, { settings }: SpaceFacts): Ite
   };
 }
 
-/** The rules as the notice would fix them, and the number of voters. */
+/** The rules that sending the meeting's notice would freeze, and the number of voters. */
 export function itemRules(item: ItemValues, { settings, size }: SpaceFacts): { rules: Rules; voters: number } {
   const chosen = { ...effectiveRules(ownRulesOf(item, settings), settings), inviteesEligible: true };
   const { rules, voters } = proposeRules(chosen, size);
@@ -110,7 +110,7 @@ export function itemField(field: string): string {
     .replace(/excluded.*/, "excluded");
 }
 
-/** The names of the fields begin with `path`. The server has checked a stored item that was not edited. */
+/** Validates an item, unless it is saved and unedited. `path` is the prefix of the field names in the errors. */
 export function validateItem(item: ItemValues, path: string): FieldProblem[] {
   const errors =
     item.stored && !item.isEdited ? [] : validateMotion(item.isHeading ? { ...item, system: "basic" } : item);
@@ -126,7 +126,7 @@ export function validateItem(item: ItemValues, path: string): FieldProblem[] {
   );
 }
 
-/** Rethrows a refusal with its errors at the fields that `fieldOf` names. */
+/** Returns a catch handler that rethrows an API error with its field names mapped by `fieldOf`. */
 export function rethrowAt(fieldOf: (field: string) => string): (problem: unknown) => never {
   return (problem) => {
     if (!(problem instanceof Problem)) {

@@ -2,7 +2,7 @@
 
 import type { ItemKind } from "./item-kinds";
 
-/** The first row that fits decides, so that "Approval of the report" is a motion. A stem begins a word. */
+/** Word stems by kind. The first matching row wins, so that "Approval of the report" is a motion. */
 const STEMS: [ItemKind, string][] = [
   [
     "three-quarters",

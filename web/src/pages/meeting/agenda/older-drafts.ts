@@ -1,4 +1,4 @@
-// Reads the unsent input that an older release has left in the browser, when items had fields of their own.
+// An agenda item as older releases saved it in the browser's form draft. `upgradedItem` converts it.
 
 import type { Schemas } from "../../../api/types";
 import { type ItemKind, withItemKind } from "./item-kinds";

@@ -11,7 +11,7 @@ export const SpaceFactsContext = createContext<SpaceFacts | null>(null);
 /** For components inside of `WithSpaceFacts`. */
 export const useSpaceFacts = () => useContext(SpaceFactsContext) as SpaceFacts;
 
-/** Loads the settings and the size of a space, from which the rules of items follow. */
+/** Loads a space's settings and electorate size, which determine agenda items' rules, and provides them as context. */
 export function WithSpaceFacts({
   spaceId,
   children,

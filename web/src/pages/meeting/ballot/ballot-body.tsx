@@ -17,12 +17,12 @@ const KeyRefusal = lazy(() => import("../../proposal/vote/secret/key-refusal"), 
 
 interface Props {
   ballot: Ballot;
-  /** Whether the member has weight now, so that only the time of the opening can explain a missing vote. */
+  /** True if the member has weight now. If they still cannot vote, they arrived after the vote opened. */
   isLate?: boolean;
   takesFocus?: boolean;
 }
 
-/** One ballot in its present state: its fields, on its way, or stored with its receipt. */
+/** Shows one ballot by its state: the input fields, a "sending" notice, or the stored choice with its receipt. */
 export function BallotBody({ ballot, isLate = false, takesFocus = false }: Props) {
   const { proposal, spec, pending, stored, failure } = ballot;
   const describeError = useDescribeError();

@@ -1,4 +1,4 @@
-// Shows whose weight a ballot carries, and lets a proxy holder cast a separate ballot for each giver.
+// Shows which proxies a ballot includes, and lets the holder vote separately for each giver (represented member).
 import { useDraft } from "../../../components/form/drafts";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
@@ -15,7 +15,7 @@ import type { Ballot } from "./use-ballot";
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 /**
- * The proxy givers whose weight a ballot carries: from the vote's electorate once loaded, else from the desk's list.
+ * The givers whose weight a ballot includes: from the vote's electorate once loaded, else from the check-in list.
  * `others` has the ids of givers who are not on that list.
  */
 export function carriedBy({ voter }: Pick<Ballot, "voter">, seat: Seat, terms: VoteTerms) {

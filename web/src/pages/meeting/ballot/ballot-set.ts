@@ -1,4 +1,4 @@
-// The ballots that one button sends: those of several votes, and the separate ones for givers of proxies.
+// The ballots that one submit button sends: for several votes, and for members whom the user represents by proxy.
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Ballot } from "./use-ballot";
 
@@ -6,7 +6,7 @@ export interface BallotSet {
   bySlot: Map<string, Ballot>;
   /** Renders the form again, because its button may change. */
   redraw(): void;
-  /** The ballots that show their fields, those for givers first. */
+  /** The ballots that can still be edited; those for represented members come first. */
   editable(): Ballot[];
 }
 

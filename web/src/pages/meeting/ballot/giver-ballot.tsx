@@ -15,11 +15,11 @@ interface Props {
   outbox: Outbox;
   set: BallotSet;
   isReview: boolean;
-  /** Lets the holder's own ballot carry this proxy again. */
+  /** Drops this separate ballot, so that the proxy holder's own ballot counts for the giver again. */
   onJoin(): void;
 }
 
-/** The separate ballot that a holder casts for the giver of a proxy. */
+/** The separate ballot that a proxy holder casts for one giver (a member whom they represent). */
 export function GiverBallot({ proposal, giverId, name, outbox, set, isReview, onJoin }: Props) {
   const ballot = useBallot(proposal, outbox, giverId);
   const { choice, isEditable, stored } = ballot;

@@ -15,14 +15,14 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 interface Props {
-  /** Null between the votes. The page keeps this component, so that its code is there when a vote opens. */
+  /** Null between votes. The component stays mounted, so that its code is already loaded when a vote opens. */
   proposal: BallotProposal | null;
   seat: Seat;
   terms: VoteTerms;
   totals: Totals | null;
 }
 
-/** The ballot of the vote that the chair has opened: choose, and cast. */
+/** The ballot form for an attendee of a live meeting, for the vote that the chair has opened. */
 export default function HallBallot({ proposal, ...props }: Props) {
   return proposal && <OpenBallot key={proposal.id} proposal={proposal} {...props} />;
 }

@@ -36,7 +36,7 @@ export interface BallotState {
   voter?: Schemas["VoterView"] | null;
 }
 
-/** Sends ballots and tracks their state. Each `id` parameter is a slot from {@link slotOf}. */
+/** Sends ballots and tracks their state. Each `id` is a slot: the key of one ballot, from {@link slotOf}. */
 export class Outbox {
   readonly ballots = new Store<Readonly<Record<string, BallotState>>>({});
   private readonly stopped = new AbortController();
@@ -48,7 +48,7 @@ export class Outbox {
 
   constructor(private readonly voter: { id: string; hasOnlyLink: boolean }) {}
 
-  /** Pending ballots stay in the browser's storage for the next visit. */
+  /** Stops all requests and retries. Pending ballots stay in the browser's storage for the next visit. */
   stop(): void {
     this.stopped.abort();
   }
@@ -85,7 +85,7 @@ export class Outbox {
     if (stored === null) {
       await this.deliver(id, left);
     } else {
-      // Another ballot may be a later one from another device, which an old attempt must not replace.
+      // Do not resend: the stored ballot may be a newer one from another device.
       this.settle(id, (await this.isStored(id, left, stored)) ? null : new Problem("no-answer", 0, "not stored"));
     }
   }
@@ -100,7 +100,7 @@ export class Outbox {
     this.update(id, { refusal: null });
   }
 
-  /** Sends the givers' ballots first. Otherwise the member's own would cast their weight, perhaps for good. */
+  /** Sends ballots for proxy givers first. Otherwise the member's own would cast their weight, perhaps finally. */
   private async deliver(id: string, ballot: PendingBallot): Promise<void> {
     const { voteId, giverId } = partsOf(id);
     const before = this.forGivers.get(voteId);

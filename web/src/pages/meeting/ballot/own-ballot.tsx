@@ -8,8 +8,8 @@ import type { Seat } from "../member/seat";
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 /**
- * The member's ballots and receipts in a vote that has ended, also those for givers. It asks the server, since tellers
- * or a proxy holder may have cast one.
+ * Shows the member's ballots and receipts in a closed vote, including those cast as a proxy holder. Loads them from the
+ * server, because tellers or a proxy holder may have cast one for the member.
  */
 export default function OwnBallot({ id, holds }: { id: string; holds: Seat["holds"] }) {
   const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });

@@ -38,7 +38,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
   const form = useRef<HTMLFormElement>(null);
   const states = useStore(seat.outbox.ballots);
   const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
-  // A giver's ballot cannot be skipped: the member's own ballot would then cast the giver's weight.
+  // A ballot for a proxy giver cannot be skipped: the member's own ballot would then cast the giver's weight.
   const chosen = () => set.editable().filter(({ choice, giverId }) => choice !== null || giverId);
   const isBusy = isReview && chosen().some((one) => one.isChecking || one.isEncrypting);
 
@@ -59,7 +59,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
       switchStep(true);
     }
   };
-  // Facts that all ballots share are said once.
+  // If the notes on secrecy and on changing a ballot are the same for all votes, they are shown once.
   const [first] = proposals;
   const sharesFacts = proposals.every(
     ({ rules }) => !rules?.secret && rules?.changeOfVote === first?.rules?.changeOfVote,
@@ -114,7 +114,7 @@ interface ItemProps extends PostalVote {
 
 function PostalItem({ proposal, number, terms, seat, set, isReview, hasFacts }: ItemProps) {
   const { id, title, rules } = proposal;
-  // The agenda does not know of candidates who withdraw during the vote.
+  // Load the proposal: the agenda does not list candidates who withdrew during the vote.
   const withdrawn = useGet(fillsSeats(rules ?? {}) ? "/api/v1/proposals/{id}" : null, { path: { id } }).data?.withdrawn;
   const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, seat.outbox);
   const { isEditable, choice } = ballot;

@@ -1,4 +1,4 @@
-/** Names a ballot: the member's own by the id of its vote, and a separate one for a giver by both ids. */
+/** The key ("slot") of a ballot: the vote's id, plus the giver's id if it is cast for a member who gave a proxy. */
 export const slotOf = (voteId: string, giverId?: string) => (giverId ? `${voteId}:${giverId}` : voteId);
 
 export function partsOf(slot: string): { voteId: string; giverId: string | undefined } {

@@ -1,4 +1,4 @@
-// The state of one ballot's form. Key its component by the vote, so that floor events never clear a choice.
+// The form state of one ballot. Key the component by vote, so that live meeting updates never clear a choice.
 import { useEffect, useState } from "preact/hooks";
 import { choiceToSend, isSameChoice, validateBallot, withoutWithdrawn } from "../../../ballots/kinds";
 import { useDraft } from "../../../components/form/drafts";
@@ -20,7 +20,7 @@ const EMPTY: { choice: Choice | null; reason: string } = { choice: null, reason:
 
 export type Ballot = ReturnType<typeof useBallot>;
 
-/** @param giverId for a separate ballot in the name of a proxy's giver */
+/** @param giverId the represented member, if a proxy holder casts this ballot separately for them */
 export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: string) {
   const slot = slotOf(proposal.id, giverId);
   const spec = ballotSpecOf(proposal);

@@ -29,11 +29,11 @@ export function isWeighted(
 interface Props {
   proposal: BallotProposal;
   seat: Seat;
-  /** Null in a postal vote, whose floor has none. */
+  /** Null in a postal vote, which has no attendance totals. */
   totals: Totals | null;
 }
 
-/** An item for the list of `BallotFacts`. */
+/** Renders the warning as an item for the list in `BallotFacts`. */
 export function WeightWarning({ proposal, seat, totals }: Props) {
   const { id, rules } = proposal;
   const needsTotals = rules?.secret && !rules.oneMemberOneVote && totals === null;

@@ -26,7 +26,7 @@ import type { Meeting } from "../core/types";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** The form of an item that was not in the notice. */
+/** The form that adds an agenda item after the meeting's notice was sent. */
 export default function AddItem({
   meeting: { id, spaceId, details },
   onAdded,

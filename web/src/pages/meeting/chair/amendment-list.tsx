@@ -16,7 +16,7 @@ const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("me
 
 interface Props extends OfficerProps {
   item: Item;
-  /** Set if the item is the current one. */
+  /** Makes an amendment the meeting's current subject. Set only if its item is the current one. */
   call?(subjectId: string): Promise<void>;
 }
 

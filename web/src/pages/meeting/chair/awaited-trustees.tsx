@@ -8,7 +8,7 @@ import type { Register } from "../register/use-register";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** Names the trustees who have yet to open a secret result, so that the chair can call them. */
+/** Names the trustees (key holders) who have yet to decrypt a secret result, so that the chair can ask them. */
 export function AwaitedTrustees({ id, register }: { id: string; register: Register }) {
   const { data, reload } = useGet("/api/v1/proposals/{id}/secret", { path: { id } });
   usePolling(reload);

@@ -31,7 +31,7 @@ interface Props extends OfficerProps {
   call(subjectId: string): Promise<void>;
 }
 
-/** The item or amendment that the chair has called, with its vote. Key it by item: exclusions are per item. */
+/** The chair's view of the current item or amendment and its vote. Key it by item: exclusions are per item. */
 export function CalledSubject({ live, register, floor, subject, call }: Props) {
   const { meeting, offices } = live;
   const { item, amendment, voting } = subject;

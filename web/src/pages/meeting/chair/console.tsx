@@ -24,7 +24,7 @@ const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("me
 
 const AddItem = lazy(() => import("./add-item"), ["meeting-plan", "write"], <Skeleton rows={2} />, "at-once");
 
-/** The current item with its buttons, and the agenda. The secretary can call and add items too. */
+/** The chair's controls: the current item with its buttons, and the agenda. The secretary can use some too. */
 export default function ChairConsole({ live }: { live: LiveMeeting }) {
   const { meeting, floor, offices } = live;
   if (floor === null || meeting.details.form === "POSTAL" || !["NOTICED", "ENDED"].includes(floor.state)) {

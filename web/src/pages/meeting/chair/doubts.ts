@@ -56,8 +56,8 @@ export function closingDoubts(
 }
 
 /**
- * How to switch a secret vote to one vote per member if unequal weights could reveal its ballots: correct the notice if
- * the meeting has not voted yet, otherwise add a new item. Null if there is no risk.
+ * If unequal weights could reveal secret ballots, how to get one vote per member: "correct" the notice if the meeting
+ * has not voted yet, otherwise "add" a new item. Null if there is no risk.
  */
 export function secrecyRemedy(
   rules: Rules,

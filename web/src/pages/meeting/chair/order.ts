@@ -9,7 +9,7 @@ export const isUndecided = ({ state }: Amendment) => ["PROPOSED", "ADMITTED", "V
 
 export const isRunning = ({ phase }: VoteState | FloorVote) => phase === "ACTIVE" || phase === "PENDING";
 
-/** Whether a vote has no result yet and can be canceled. During the tally, only if it `mayWait`. */
+/** Whether a vote has no result yet and can be canceled. `mayWait`: its tally can stall, as a secret vote's can. */
 export const isCancelable = (phase: string, mayWait: boolean) =>
   ["ACTIVE", "PAPER", "HELD"].includes(phase) || (phase === "TALLYING" && mayWait);
 
@@ -23,7 +23,7 @@ export function lastVoteOn(subjectId: string, { votes }: Floor): VoteState | und
   return votes.filter(({ itemId, amendmentId }) => (amendmentId ?? itemId) === subjectId).at(-1);
 }
 
-/** The votes that can be opened on a subject now, the likely one first. The floor may be newer than the subject. */
+/** The kinds of vote that can be opened now, the likeliest first. `floor` (live state) may be newer than the rest. */
 export function votesToOpen({ id, item, amendment, voting, votes }: Subject, floor: Floor): VoteKind[] {
   const last = lastVoteOn(id, floor);
   const isCounted = ({ phase }: VoteState) => phase === "CLOSED" || phase === "CANCELED";
@@ -41,21 +41,21 @@ export function votesToOpen({ id, item, amendment, voting, votes }: Subject, flo
   if (last === undefined || !isVotedOn(id, floor)) {
     return ["FIRST"];
   }
-  // A repeat that was canceled leaves the second round due.
+  // Use the last closed vote: after a canceled repeat, its second round is still due.
   const counted = floor.votes.filter((one) => one.itemId === item.id && one.phase === "CLOSED").at(-1);
   return votes.find(({ proposalId }) => proposalId === counted?.proposalId)?.secondRound
     ? ["SECOND_ROUND", "AGAIN"]
     : ["AGAIN"];
 }
 
-/** The item that follows: after an amendment, its own item. */
+/** The next item to call. After an amendment, that is the item which it amends. */
 export function nextItem({ items }: Meeting, current: Subject | null): Item | undefined {
   return current?.amendment ? current.item : items[current?.position ?? 0];
 }
 
 /**
- * The members who are barred from an item's next vote, unless the chair names others: those of its latest vote, also
- * of an amendment's, or else those of the notice. A vote that was taken back does not lift an exclusion.
+ * The default exclusions for an item's next vote: those of the latest vote on it or its amendments, or else those in
+ * the meeting's notice. Canceling a vote does not lift an exclusion.
  */
 export function nextExcluded({ votes, amendments, excluded }: Item): string[] {
   const all = [...votes, ...amendments.flatMap((one) => one.votes)].filter(

@@ -1,4 +1,4 @@
-// Works out who can take part in a vote that opens now, from the register, the desk and the exclusions.
+// Predicts voters and quorum for a vote that opens now, from the member list, the check-ins and the exclusions.
 
 import type { Schemas } from "../../../api/types";
 import type { Rules } from "../../../count/model";

@@ -64,7 +64,7 @@ export function RunningVote(props: Props) {
 }
 
 interface QuestionProps extends Props {
-  /** Whether the chair has asked for the tellers. */
+  /** Whether tellers count paper ballots after the close. */
   paper: boolean;
   close(body: { paper: boolean }): Promise<unknown>;
   onClose(): void;

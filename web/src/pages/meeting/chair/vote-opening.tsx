@@ -27,11 +27,11 @@ const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("me
 interface Props extends OfficerProps {
   floor: Floor;
   subject: Subject;
-  /** Empty while amendments wait. Exclusions can be prepared then too. */
+  /** The kinds of vote that can be opened. Empty while amendments are undecided; exclusions can still be edited. */
   kinds: readonly VoteKind[];
 }
 
-/** The buttons that open a vote, with the exclusions and their effect. Key it by item: they are per item. */
+/** The chair's buttons that open a vote, and the picker for excluded members. Key it by item, to reset the picker. */
 export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
   const { meeting } = live;
   const desk = useDesk(live);
@@ -114,7 +114,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
 
 interface ExclusionsProps extends Pick<OfficerProps, "register"> {
   excluded: readonly string[];
-  /** Without these two, it only names the members. */
+  /** Without `outlook` and `scale`, only the names are shown, not the lost proxies and weight. */
   outlook?: VoteOutlook;
   scale?: WeightScale;
 }

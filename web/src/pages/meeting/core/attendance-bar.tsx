@@ -16,7 +16,7 @@ export function AttendanceBar({ live }: { live: Pick<LiveMeeting, "floor"> }) {
   const { people, members, weight, totalWeight, quorumReached, quorum } = attendance;
   const unit = unitWeight(attendance);
   const isOneEach = BigInt(weight) === BigInt(people) * unit && BigInt(totalWeight) === BigInt(members) * unit;
-  // A quorum of voters can be missed although enough are present.
+  // Hide "quorum reached" if the current vote missed its quorum: enough were present, but too few voted.
   const isContradicted = quorumReached && live.floor?.vote?.outcome === "NO_QUORUM";
   const sentence = text("attendance", { people, members });
   return (

@@ -1,4 +1,4 @@
-// The frame of a meeting's pages: it loads the meeting, and has its title, its date and the officers' tabs.
+// The layout of a meeting's pages. Loads the meeting, checks access, and shows title, date and officers' tabs.
 import type { ComponentChildren } from "preact";
 import { account, linkAccess } from "../../../api/account/session";
 import { Await } from "../../../components/loading/await";
@@ -24,7 +24,7 @@ const RehearsalBanner = lazy(() => import("./rehearsal-banner"), ["meeting-offic
 interface Props {
   id: string;
   page: MeetingPage;
-  /** Whether to limit the width for reading. Beside the tabs, only the agenda and the form keep that limit. */
+  /** Limits the page's width. With the officers' tabs, only the agenda and the form keep that limit. */
   narrow?: boolean;
   /** Shown to users with only a voting link, who cannot load the space. */
   spaceName?: string | undefined;
@@ -97,7 +97,7 @@ function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
   );
 }
 
-/** The member's page has these facts itself. */
+/** The meeting's time and place. Not used on the member page, which shows them itself. */
 function WhenAndWhere({ details: { form, startsAt, endsAt, place } }: Pick<Meeting, "details">) {
   return (
     <>

@@ -1,4 +1,4 @@
-// Loads a meeting, follows its floor, and loads the meeting again when the floor says that it has changed.
+// A meeting with its live state (the floor). `useMeeting` reloads the meeting when the floor reports a change.
 import { useEffect, useRef, useState } from "preact/hooks";
 import { account, linkAccess } from "../../../api/account/session";
 import { watchFloor } from "../../../api/live-floor";
@@ -16,7 +16,7 @@ import type { Floor, Meeting } from "./types";
 export interface LiveMeeting {
   meeting: Meeting;
   etag: string;
-  /** Null for a draft. */
+  /** The live state: current item, attendance and votes. Null for a draft. */
   floor: Floor | null;
   isConnected: boolean;
   /** Null for users with only a voting link. */
@@ -57,7 +57,7 @@ export function useMeeting(id: string, follows: "texts" | "all"): Loaded<LiveMee
       reconnect();
     }
   };
-  // A page that shows a draft stays while the notice is sent.
+  // Once the page is shown, keep it: when a draft's notice is sent, the floor arrives a moment later.
   const isShown = useRef(false);
   isShown.current ||= meeting !== null && (floor !== null || !hasFloor) && (hasLink || overview.data !== null);
   if (meeting === null || !isShown.current) {

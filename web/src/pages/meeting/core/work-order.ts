@@ -1,4 +1,4 @@
-// The officers' pages of a meeting in the order of their work, and which officer sees which.
+// The tabs of a meeting's officers, grouped by stage. "desk" is check-in, and "sheet" is for paper ballots.
 import type { LiveMeeting } from "./use-meeting";
 
 const STAGES = [
@@ -11,7 +11,7 @@ export type MeetingPage = (typeof STAGES)[number][1][number];
 
 export interface WorkStage {
   name: (typeof STAGES)[number][0];
-  /** `waiting` counts the entries or sheets that wait for an officer on that page. */
+  /** `waiting` counts the check-in entries or paper counts on that page that need an officer's action. */
   tabs: { page: MeetingPage; waiting: number }[];
 }
 

@@ -1,4 +1,4 @@
-// Lets officers treat a person who is only invited like any member.
+// Helpers for the check-in desk, where an invitee who has not joined the space can be admitted on the spot.
 import { api } from "../../../api/client";
 import type { Meeting } from "../core/types";
 import type { RegisterEntry } from "../register/use-register";

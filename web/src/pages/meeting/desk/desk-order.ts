@@ -1,4 +1,4 @@
-// Sorts the desk's list by last name, and finds people by name or member number.
+// Sorts the check-in list by last name, and finds people by name or member number.
 import { language } from "../../../i18n/language";
 import { type Named, searchIn } from "../register/people-search";
 
@@ -8,7 +8,7 @@ function lastNameOf(name: string): string {
   return plain.includes(",") ? plain.slice(0, plain.indexOf(",")) : plain.slice(plain.search(/\S*$/));
 }
 
-/** A member whose number is exactly what was typed comes first. */
+/** Returns the search function. An exact match of the member number comes first. */
 export function deskSearch<T extends Named>(people: readonly T[]): (typed: string) => T[] {
   const { compare } = new Intl.Collator(language(), { numeric: true });
   const search = searchIn(

@@ -36,7 +36,7 @@ const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("
 
 const SHORT_REGISTER = 500;
 
-/** The attendance, the proxies that wait, and the list of members with its search. */
+/** The check-in desk of a meeting: attendance totals, entries that await confirmation, and the member list. */
 export default function DeskPanel({ live }: { live: LiveMeeting }) {
   const loaded = useDesk(live);
   return (
@@ -78,11 +78,11 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     .join();
   useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
 
-  // Polling is needed because the floor's counters do not change when an invitee accepts.
+  // Poll while invitees are listed: the event stream does not report that one has accepted.
   const isWorthPolling = found.length === 1 || register.people.length <= SHORT_REGISTER;
   usePolling(onNewMember, isWorthPolling && found.some(({ invited }) => invited));
 
-  // The stream's counts are throttled, so the desk's are used when newer: the bar must match the list.
+  // `journal` is the attendance log's length. The stream is throttled, so use the desk's counts if they are newer.
   const floor =
     live.floor && desk.journal > live.floor.journal ? { ...live.floor, attendance: desk.attendance } : live.floor;
   const isPostal = details.form === "POSTAL";

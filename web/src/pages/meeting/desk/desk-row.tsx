@@ -18,7 +18,7 @@ interface Props extends MemberProps {
   onChange(desk: Desk): void;
 }
 
-/** A member or invitee in the desk's list, with their proxies and buttons. */
+/** One member or invitee in the check-in list, with their attendance, proxies and buttons. */
 export function DeskRow(props: Props) {
   const { live, register, person, desk, canWrite, onChange, standing } = props;
   const { where, given, holds, waits } = standing;
@@ -63,7 +63,7 @@ export function DeskRow(props: Props) {
   );
 }
 
-/** Whether the member has come or given a proxy during the vote that is still open, and does not count in it. */
+/** Whether the member arrived or gave a proxy after the current vote opened, and so does not count in it. */
 function isLate({ live: { floor }, desk: { latecomers }, person: { id, weight } }: Props): boolean {
   const phase = floor?.votes.find(({ proposalId }) => proposalId === latecomers?.proposalId)?.phase;
   return (phase === "ACTIVE" || phase === "PAPER") && weight !== "0" && !!latecomers?.memberIds.includes(id);

@@ -1,4 +1,4 @@
-// The times at which the desk takes entries.
+// Rules for the time of a check-in: its default, its earliest value, and when it is suspiciously early.
 import type { Meeting } from "../core/types";
 
 const MINUTE = 60_000;
@@ -20,7 +20,7 @@ function earliestOf({ steps, details }: Timed): string {
   return moves.at(-1)?.at ?? details.startsAt;
 }
 
-/** The start of the meeting, moved into the period that the server accepts. */
+/** The default time of a backdated entry: the meeting's start, clamped to the period that the server accepts. */
 export function presetTime(meeting: Timed, now: number): Date {
   return new Date(Math.max(Math.min(Date.parse(meeting.details.startsAt), now), Date.parse(earliestOf(meeting))));
 }

@@ -7,7 +7,7 @@ import type { Desk } from "./standings";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
-/** The proxies of people who have left the space. They have no row, and still count towards their holder's limit. */
+/** Lists proxies given by people who have since left the space. They still count towards their holder's limit. */
 export function FormerGivers({ desk, register, enter }: Pick<MemberProps, "register" | "enter"> & { desk: Desk }) {
   const proxies = desk.proxies.filter(({ memberId }) => !register.byId.has(memberId));
   const name = (id: string) => <MemberName id={id} register={register} />;

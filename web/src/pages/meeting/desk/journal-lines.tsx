@@ -27,11 +27,11 @@ interface Props extends OfficerProps {
   onChange(desk: Desk): void;
 }
 
-/** An unconfirmed entry that members made about themselves cannot be undone by another officer. */
+/** Whether the user may undo an entry. A member's unconfirmed entry about themselves can be undone only by them. */
 const mayUndo = ({ undone, by, memberId, confirmedBy }: Line) =>
   !undone && (by !== memberId || confirmedBy !== null || by === account.value?.id);
 
-/** The entries of the desk, the newest first. An undo is shown at the line that it has taken back. */
+/** Shows the attendance log (journal), newest first. An undo is shown on the entry that it reverses. */
 export function JournalLines({ live, register, desk, canWrite, only, onChange }: Props) {
   const { zone } = useSpaceZone(live);
   const journal = useGet("/api/v1/meetings/{id}/floor/journal", { path: { id: live.meeting.id } });

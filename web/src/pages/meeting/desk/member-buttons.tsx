@@ -1,4 +1,4 @@
-// The desk's buttons that add a journal entry about one person.
+// The check-in buttons for one person: in, out, give proxy, end proxy. Each adds an entry to the attendance log.
 import { useEffect, useState } from "preact/hooks";
 import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
@@ -18,12 +18,13 @@ import type { Standing } from "./standings";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** Longer than a double tap, in milliseconds. */
+/** How long the buttons stay inactive after a change. Longer than a double tap. */
 const SETTLE_DELAY = 700;
 
 export interface MemberProps extends OfficerProps {
   person: RegisterEntry;
   standing: Standing;
+  /** Whether entries are backdated, such as from a paper list. */
   isAfterwards: boolean;
   /** Asks for confirmation if needed. Resolves to false if the officer cancels. */
   mayCheckIn(): Promise<boolean>;

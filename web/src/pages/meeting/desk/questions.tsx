@@ -1,4 +1,4 @@
-// The questions that the desk asks before an entry.
+// The confirmation dialogs of the check-in desk.
 import { confirm } from "../../../components/overlay/dialog";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
@@ -17,7 +17,7 @@ export async function mayAdmit(people: RegisterEntry[]): Promise<boolean> {
   return names.length === 0 || confirm({ title: formatList(names), body: text("admit.hint"), action: text("admit") });
 }
 
-/** Asks before the first check-in long before the start. After a postponement it asks again. */
+/** Asks for confirmation at the first check-in long before the start, and again after a postponement. */
 export async function mayCheckIn({ meeting, offices }: LiveMeeting, zone: string): Promise<boolean> {
   const { id, details } = meeting;
   const key = `early-desk/${id}`;

@@ -1,11 +1,11 @@
-// Says why the desk's entry was refused, and what to do instead.
+// Error messages for the check-in desk: why the server refused an entry, and what to do instead.
 import type { Problem } from "../../../api/problem";
 import { messages } from "../../../i18n/messages";
 import { causeOf } from "../register/officer-input";
 
 const text = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
-/** The `errorText` of the desk's buttons. The general advice, to choose another holder, fits only a new proxy. */
+/** The message for a refusal. Confirm and undo get their own, as "choose another holder" fits only a new proxy. */
 export function refusalOf(problem: Parameters<typeof causeOf>[0], act?: "confirm" | "undo"): string | null {
   const { code, extensions } = problem as Problem;
   if (act && (code === "proxy-chain" || code === "proxy-limit")) {

@@ -1,25 +1,26 @@
-// Derives from the desk's state what its list says about each member. The totals come from the server.
+// Derives each member's attendance and proxies from the check-in desk's state. The server computes the totals.
 
 import type { Schemas } from "../../../api/types";
 
 export type Desk = Schemas["Desk"];
 type DeskProxy = Desk["proxies"][number];
 
-/** An officer confirms only entries that are on the screen. */
+/** The most entries that are listed for confirmation at once. An officer confirms only the listed ones. */
 export const MAX_TO_CONFIRM = 50;
 
 export const WHEREABOUTS = ["present", "represented", "absent"] as const;
 
 export interface Standing {
   where: (typeof WHEREABOUTS)[number];
+  /** The proxy that the member has given. */
   given: DeskProxy | undefined;
-  /** The givers of the confirmed proxies that the member holds. */
+  /** The ids of the members whom this member represents by a confirmed proxy. */
   holds: readonly string[];
   /** Whether an entry about the member waits for a second officer. */
   waits: boolean;
 }
 
-/** A member is represented only by a confirmed proxy whose holder is in. */
+/** Returns a lookup by member id. "represented" needs a confirmed proxy whose holder is present. */
 export function standingsOf({ present, proxies, corrections }: Desk): (id: string) => Standing {
   const waiting = new Set(
     [...proxies.filter(({ confirmed }) => !confirmed), ...corrections].map(({ memberId }) => memberId),
@@ -42,12 +43,12 @@ export function standingsOf({ present, proxies, corrections }: Desk): (id: strin
   });
 }
 
-/** The waiting proxies that another officer has entered. */
+/** The unconfirmed proxies that this officer can confirm: those that another officer entered. */
 export function confirmableBy(officerId: string | undefined, { proxies }: Desk): DeskProxy[] {
   return proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy !== officerId);
 }
 
-/** Responses can arrive out of order, so this keeps the desk state with the longer journal. */
+/** Responses can arrive out of order, so this keeps the state with more attendance log entries (`journal`). */
 export function newerDesk(old: Desk | null, next: Desk): Desk {
   return old && old.journal > next.journal ? old : next;
 }

@@ -15,7 +15,7 @@ interface Props extends OfficerProps {
   onChange(desk: Desk): void;
 }
 
-/** Takes an entry back, and says if that needs a second officer or could not restore a proxy. */
+/** Undoes a check-in entry, and says if that needs a second officer or could not restore a proxy. */
 export function UndoButton({ live, register, entry: { number, kind, memberId, discards }, desk, onChange }: Props) {
   const undo = async () => {
     const { data } = await api.post("/api/v1/meetings/{id}/floor/journal", {

@@ -5,7 +5,7 @@ import type { Loaded } from "../../../loaded";
 import type { LiveMeeting } from "../core/use-meeting";
 import { type Desk, newerDesk } from "./standings";
 
-/** Loads the desk's state, and again when another officer has made an entry. One request runs at a time. */
+/** Loads the check-in desk's state, and reloads it when the attendance log (`journal`, its length) has grown. */
 export function useDesk({ meeting: { id }, floor }: LiveMeeting): Loaded<Desk> & { apply(desk: Desk): void } {
   const { data: loaded, problem, reload } = useGet("/api/v1/meetings/{id}/floor/desk", { path: { id } });
   const [written, setWritten] = useState<Desk | null>(null);
@@ -13,7 +13,7 @@ export function useDesk({ meeting: { id }, floor }: LiveMeeting): Loaded<Desk> &
   const isBehind = data !== null && (floor?.journal ?? 0) > data.journal;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an answer that is still behind needs another request
   useEffect(() => {
-    // The answer to the officer's own entry often comes within this pause.
+    // Wait briefly: the response to this officer's own entry often makes the reload unnecessary.
     const timer = isBehind ? setTimeout(reload, 300) : undefined;
     return () => clearTimeout(timer);
   }, [isBehind, loaded, reload]);

@@ -1,4 +1,4 @@
-// The entries that wait for a second officer. Any officer can discard one, and another than its author confirms it.
+// Check-in entries that await confirmation. Any officer can discard one; its author cannot confirm it.
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";

@@ -12,7 +12,7 @@ const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting")
 
 const UNDECIDED: Amendment["state"][] = ["PROPOSED", "ADMITTED", "OUTDATED"];
 
-/** The amendments of an item, also those that clash with an adopted one, and the button for another. */
+/** Lists an item's amendments for members, with buttons to propose, reword and withdraw one. */
 export function Amendments({ live, item, seat }: { live: LiveMeeting; item: Item; seat: Seat | null }) {
   const { meeting, floor } = live;
   const hasVote = (subjectId: string) =>

@@ -1,4 +1,4 @@
-// The entry by which a meeting's page loads the list of candidates with its messages.
+// Re-exports `OptionList` as a default export, so that meeting pages can load it lazily.
 import "../../chunks/ballot";
 
 export { OptionList as default } from "../../proposal/vote/option-list";

@@ -26,7 +26,7 @@ const HallBallot = lazy(() => import("../ballot/hall-ballot"), ["ballot", "vote"
 /** A text with more characters is folded during its vote, to keep the ballot in view. */
 const LONG_TEXT = 240;
 
-/** Follows the chair: the subject that is called, its ballot, and its result. */
+/** Shows members the item or amendment that the chair has called, with its ballot and its result. */
 export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
   const { vote } = floor;
   const subject = subjectOf(live.meeting, floor.subjectId);

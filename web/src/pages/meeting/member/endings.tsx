@@ -1,4 +1,4 @@
-// Loads and shows what the floor omits about an ended vote: its winners, or why it was canceled.
+// Loads and shows details of an ended vote that the live state (floor) omits: winners, or the cancel reason.
 import { useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { messages } from "../../../i18n/messages";
@@ -8,7 +8,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** Phones spread their requests over this many milliseconds for each member, up to the maximum. */
+/** To spread the load, clients wait a random time of up to this many milliseconds per attendee, with a cap. */
 const [SPREAD, MAX_SPREAD] = [8, 10_000];
 
 export const randomDelay = (members: number) => Math.random() * Math.min(members * SPREAD, MAX_SPREAD);

@@ -41,7 +41,7 @@ interface Props {
   link: Schemas["MeetingAccess"] | null;
 }
 
-/** The content of the member's page: what needs the member now comes first, and the agenda last. */
+/** The content of a member's meeting page: presence, open ballots and proxies first, then the agenda. */
 export default function MemberView({ live, floor, link }: Props) {
   const { meeting } = live;
   const person = link?.voter ?? account.value;

@@ -16,7 +16,7 @@ export function Proxies({ live: { meeting, scale }, floor, seat }: { live: LiveM
   const isPostal = form === "POSTAL";
   const terms = calledTerms(meeting, floor);
   const isOpen = floor.votes.some(({ phase }) => phase === "ACTIVE");
-  // A vote keeps the proxies of its opening.
+  // Proxies cannot be changed once a vote has opened: it uses those from its start.
   const isFrozen = isPostal ? floor.votes.some(({ phase }) => phase !== "PENDING") : isOpen;
   const mayGive = !isFrozen && proxyLimit !== 0 && seat.weight !== "0" && seat.holds.length === 0 && !seat.proxy;
   const takeBack = () =>

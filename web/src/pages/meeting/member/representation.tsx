@@ -1,4 +1,4 @@
-// Says who casts a member's weight, whose weight the member casts, and why a proxy does not count.
+// Builds the sentences about a member's proxies: who votes for them, whom they vote for, and which do not count.
 import type { Schemas } from "../../../api/types";
 import type { Rules } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
@@ -19,7 +19,7 @@ export interface VoteTerms {
 
 export const NO_TERMS: VoteTerms = { excluded: [] };
 
-/** The terms of an item's last vote, or else of its first. The floor is newer than a phone's agenda. */
+/** The exclusions and rules of an item's latest vote, or else of the item. Prefers the live vote, which is newer. */
 export function termsOf({ id, voting, votes, excluded }: Item, { vote }: Pick<Floor, "vote">): VoteTerms {
   const last = vote?.itemId === id && vote.amendmentId === null ? vote : votes.at(-1);
   return { excluded: last?.excluded ?? excluded, rules: voting?.rules };

@@ -19,7 +19,10 @@ export interface Seat extends MyFloor {
   apply(answer: { data: MyFloor }): void;
 }
 
-/** The number of the last journal line that may affect this member; null if it is already loaded. */
+/**
+ * If a newer attendance log entry may affect this member, its number; else null. Members are hashed into buckets:
+ * `mark` is this member's bucket, and `marks` has the number of each bucket's latest entry.
+ */
 export function unseenLine({ marks }: Floor, { mark, journal }: MyFloor): number | null {
   const line = marks[mark] ?? 0;
   return line > journal ? line : null;
@@ -45,7 +48,7 @@ export function obstacleOf(seat: Seat, terms: VoteTerms) {
   return seat.present ? null : "absent";
 }
 
-/** Null for guests and non-members, and while loading. */
+/** Loads the user's seat and resumes pending ballots. Null for guests and non-members, and while loading. */
 export function useSeat(floor: Floor, id: string | null, hasOnlyLink: boolean): Seat | null {
   const { data, problem, reload } = useGet(id === null ? null : "/api/v1/meetings/{id}/floor/me", {
     path: { id: floor.meetingId },

@@ -7,7 +7,7 @@ import type { LabelledVote } from "./vote-labels";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
-/** Empty for a vote that has no result, or that another has replaced. */
+/** The suggested declaration. Empty if the vote has no result or was repeated. */
 export function proposedDeclaration({ voting }: Item, { vote, amendment, isRepeated }: LabelledVote): string {
   const { outcome, winners, secondRound } = vote;
   if (outcome === null || countsForNothing(vote) || isRepeated) {

@@ -1,4 +1,4 @@
-// The page of a meeting's minutes. Every member saves them here, signed in or by the link of a mail or letter.
+// The page where members download a meeting's minutes, signed in or with the link from a mail or letter.
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";

@@ -1,4 +1,4 @@
-// The periods of a meeting's notices, and the declaration that it was duly called.
+// Computes how many days' notice a meeting had, and the minutes' sentence that it was duly called.
 import { messages } from "../../../i18n/messages";
 import { countsForNothing } from "../core/subject/subjects";
 import type { Meeting } from "../core/types";
@@ -9,7 +9,7 @@ const DAY = 86_400_000;
 /** The usual notice period. The notice form warns below the same number of days. */
 export const USUAL_DAYS = 21;
 
-/** The notice and its corrections, each with the date for which it calls. A new date has a period of its own. */
+/** The notice and each correction, with the date that it announces (`due`) and the days of notice until then. */
 export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) {
   const sent = steps.filter(({ kind }) => kind === "NOTICE" || kind === "CORRECTED");
   const dueAfter = (i: number) => {
@@ -25,8 +25,8 @@ export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) 
 }
 
 /**
- * The default notes of draft minutes, if date, place and agenda had the usual period. Finishing stores them: finished
- * minutes show only what an officer has approved.
+ * The default note "duly called", if date, place and agenda were announced in time; else empty. Also empty for finished
+ * minutes, which show only the notes that were stored when an officer finished them.
  */
 export function proposedNotes(meeting: Meeting): string {
   if (meeting.state === "FINISHED") {

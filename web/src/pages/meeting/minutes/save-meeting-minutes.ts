@@ -1,4 +1,4 @@
-// Loads the records of a meeting, and saves its minutes: as several files if one cannot hold them.
+// Loads a meeting's records and downloads its minutes, split into several files if they are too long.
 import { linkAccess } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";

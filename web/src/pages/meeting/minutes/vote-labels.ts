@@ -1,4 +1,4 @@
-// Names the items of a meeting, and tells the votes of one item apart.
+// Labels for the minutes: the titles of agenda items, and names that distinguish several votes on one item.
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
 import { countsForNothing, numberOf } from "../core/subject/subjects";
@@ -12,14 +12,14 @@ export interface LabelledVote {
   vote: Vote;
   label: string;
   amendment: Amendment | null;
-  /** Whether a later vote on the same subject has taken its place. */
+  /** Whether a later vote on the same subject has replaced this one. */
   isRepeated: boolean;
 }
 
 export const titleOf = (meeting: Meeting, item: Item): string =>
   text("item", { number: numberOf(meeting, item), title: item.text.title });
 
-/** The votes on its amendments, and then its own. */
+/** All votes of an item with their labels: those on its amendments first, then its own. */
 export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
   return [
     ...amendments.flatMap((amendment, i) =>

@@ -1,4 +1,4 @@
-// The buttons that make another meeting of this one: a copy, a second meeting, or a rehearsal.
+// The buttons that create a new meeting from this one: a copy, a second meeting for undecided items, or a rehearsal.
 
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
@@ -43,7 +43,7 @@ export function RehearseButton({ live }: Props) {
   );
 }
 
-/** The proxies of a meeting that was called off have not been used, so its copy asks about them. */
+/** Copies the meeting. For a canceled one, a dialog first asks whether to carry over its unused proxies. */
 export function CopyButton({ live }: Props) {
   const copy = useCopy(live);
   const { state, details } = live.meeting;

@@ -33,7 +33,7 @@ export default function EditMeetingPage({ params: { id = "" } }: PageProps) {
 function Editor({ live }: { live: LiveMeeting }) {
   const { meeting } = live;
   const { state, origin, version } = meeting;
-  // Unsaved input comes back first, so that it is not forgotten. A new copy needs its date.
+  // Start in the form if there is unsaved input, or if this is a new copy, which still needs its date.
   const [isEditing, setEditing] = useState(
     () =>
       (state === "DRAFT" && !!origin && version === 1) ||

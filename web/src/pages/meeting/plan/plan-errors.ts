@@ -1,4 +1,4 @@
-// Checks the officers, and explains the server's refusals with their remedies.
+// Validates a meeting's officers, and turns the server's errors about a meeting into messages with advice.
 
 import type { FieldProblem } from "../../../api/problem";
 import type { DisplayError } from "../../../i18n/errors";

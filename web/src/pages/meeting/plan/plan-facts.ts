@@ -2,6 +2,7 @@
 
 import type { Item, Meeting } from "../core/types";
 
+/** The default duration of a meeting, in milliseconds. */
 export const USUAL_LENGTH = 3 * 3_600_000;
 export const NOTICE_DAYS = 21;
 
@@ -41,7 +42,7 @@ export function isChangeable({ state, details, items }: Meeting, now: number): b
   return state === "NOTICED" && isUntouched;
 }
 
-/** The motions for a second meeting. There are none before the first has begun, or while a vote has no result. */
+/** The undecided motions that a second meeting can take up. Empty before the start, or while a result is pending. */
 export function leftUndecided(meeting: Meeting, now: number): Item[] {
   const { state, details, items } = meeting;
   const votes = items.flatMap(votesOf);

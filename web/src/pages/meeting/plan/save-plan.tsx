@@ -24,7 +24,7 @@ export function reloading({ reload }: LiveMeeting): (problem: unknown) => never 
 export async function savePlan(live: LiveMeeting, plan: Plan, reason = ""): Promise<Meeting> {
   const { id, state, items } = live.meeting;
   const request = { path: { id }, ifMatch: live.etag };
-  // An item that another officer has removed comes back as a new one.
+  // Drop the ids of items that another officer has removed, so that they are saved as new items.
   const known = plan.items.map(({ id, ...item }) =>
     id && items.some((one) => one.id === id) ? { ...item, id } : item,
   );

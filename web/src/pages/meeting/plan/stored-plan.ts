@@ -11,7 +11,7 @@ export type Plan = Schemas["MeetingRequest"];
 
 export const NO_QUORUM = { base: "CAST", comparison: "GE", amount: "0" } as const;
 
-/** The amounts of a draft are in the present decimals of its space, and those of a notice in its own. */
+/** For a draft, converts weights to the space's current decimals. A sent notice keeps its own decimals. */
 export function storedPlan(meeting: Meeting, { space, settings }: Pick<SpaceFacts, "space" | "settings">): Plan {
   const { quorum, ...details } = meeting.details;
   const isDraft = meeting.state === "DRAFT";
@@ -53,7 +53,7 @@ function ownPart({ quorum, ...rules }: Rules, usual: Rules["quorum"], defaults: 
   };
 }
 
-/** The plan at another start, with the same length. */
+/** Moves the plan to a new start, and keeps its duration. */
 export function postponed(plan: Plan, startsAt: string): Plan {
   const length = Date.parse(plan.endsAt ?? "") - Date.parse(plan.startsAt ?? "");
   return { ...plan, startsAt, endsAt: new Date(Date.parse(startsAt) + length).toISOString() };

@@ -1,4 +1,4 @@
-// Forms for the counts of the votes still to come. They ask for all that must be entered afterwards.
+// Printable forms for counting the remaining votes by hand, with every value that must be typed in later.
 import type { ComponentChildren } from "preact";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";

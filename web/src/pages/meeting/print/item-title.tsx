@@ -4,7 +4,7 @@ import type { Item } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
-/** The numbered title of an item on paper. `number` is its position, for an item without a number of its own. */
+/** An agenda item's numbered title in printouts. `number` is its position, used if it has no number of its own. */
 export function ItemTitle({ item, number }: { item: Item; number: number }) {
   return (
     <p class="item-title">

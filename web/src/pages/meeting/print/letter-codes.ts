@@ -1,4 +1,4 @@
-// Gets the codes for a batch of letters.
+// Issues the access codes that are printed in the invitation letters of a meeting.
 import { api } from "../../../api/client";
 import { confirm } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";

@@ -6,7 +6,7 @@ import type { Person } from "./recipients";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
-/** Without the handle that tells namesakes apart at the desk. */
+/** The person's name without the "(@handle)" that distinguishes people of the same name. */
 export const plainName = ({ name, handle }: Person): string => name.replace(` (@${handle})`, "");
 
 export function LetterHead({ live, zone, person }: { live: LiveMeeting; zone: string; person: Person }) {

@@ -45,7 +45,7 @@ export default function LettersPage({ params: { id = "" } }: PageProps) {
 function Letters({ live }: { live: LiveMeeting }) {
   const register = useRegister(live);
   const { zone } = useSpaceZone(live);
-  // Codes are given out once, and are kept only in this page's memory.
+  // The server returns each access code only once, so the rendered letters are kept in this page's memory.
   const [letters, setLetters] = useState<ComponentChildren>(null);
   useEffect(() => {
     if (letters) {

@@ -1,4 +1,4 @@
-// The rows of the printed list: each member with weight and proxies.
+// The rows of the printed attendance list: each member with weight and proxies.
 import type { Schemas } from "../../../api/types";
 import type { Person } from "./recipients";
 

@@ -14,7 +14,7 @@ import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
-/** Splits a weight into slips of 1, 10, 100 and so on, so that no slip shows whose it is. */
+/** Splits a weight into slips of 1, 10, 100 and so on, so that a slip's weight does not identify the voter. */
 function slipsOf(weight: string): string[] {
   return [...weight].flatMap((digit, i) =>
     Array.from({ length: Number(digit) }, () => "1".padEnd(weight.length - i, "0")),

@@ -1,4 +1,4 @@
-// Decides who needs a letter.
+// Decides who needs a meeting's notice as a printed letter.
 import type { Schemas } from "../../../api/types";
 
 export type Person = Schemas["RegisterEntry"];
@@ -25,7 +25,7 @@ export function isOutdated({ codeIssuedAt }: Person, steps: Steps): boolean {
   );
 }
 
-/** Whether to preselect a person. A reprint invalidates the first letter's code, so it needs a correction. */
+/** Whether to preselect a person. A reprint invalidates the first code, so it is only for a corrected notice. */
 export function needsLetter(person: Person, reason: Reason | undefined, withWaiting: boolean, steps: Steps): boolean {
   return (
     (person.codeIssuedAt === null || isOutdated(person, steps)) &&

@@ -1,9 +1,9 @@
-// The head of every printed sheet of a meeting.
+// The header of a meeting's printouts, and helpers that they share.
 import { formatDate } from "../../../i18n/dates";
 import { intlFormatter } from "../../../i18n/intl-cache";
 import type { LiveMeeting } from "../core/use-meeting";
 
-/** With year and zone, since paper is read elsewhere and later. */
+/** Formats a time with its year and zone, because a printout is read elsewhere and later. */
 export function formatInFull(at: string | Date, timeZone: string): string {
   return intlFormatter("DateTimeFormat", {
     weekday: "long",

@@ -15,7 +15,7 @@ export function requireTime(field: string, typed: string, zone: string): string 
   return toInstant(fromZonedInput(typed, zone));
 }
 
-/** The `errorText` of buttons outside a form. `subject` names the person or option of a field. */
+/** The first three field errors as one message, or null. `subject` names the person or option of a field. */
 export function causeOf({ fields = [] }: DisplayError, subject?: (field: string) => string | undefined): string | null {
   const causes = fields
     .slice(0, 3)

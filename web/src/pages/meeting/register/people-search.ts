@@ -18,7 +18,7 @@ function wordsOf(name: string): string[] {
     .filter(Boolean);
 }
 
-/** Prepares a search that takes words in any order. People whose words begin with them come first. */
+/** Returns a search function that matches words in any order. Matches at the start of a word come first. */
 export function searchIn<T extends Named>(people: readonly T[]): (typed: string) => readonly T[] {
   // "Mueller" finds Müller, and the other way round.
   const spelledOut = (name: string) => name.normalize("NFD").replaceAll("\u0308", "e");
@@ -45,7 +45,7 @@ export function withDistinctNames<T extends Named>(people: readonly T[]): T[] {
   );
 }
 
-/** A name as a register sorts it: "Anna von Berg" as "Berg, Anna von". One with a comma is taken to be in that form. */
+/** The sort key of a name: "Anna von Berg" becomes "Berg, Anna von". A name with a comma is left as it is. */
 export function lastNameFirst(name: string): string {
   const words = name
     .replace(/\s*\(.*\)$/, "")

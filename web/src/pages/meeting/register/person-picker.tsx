@@ -19,7 +19,7 @@ interface Props {
   find(typed: string): readonly Named[] | Promise<readonly Named[]>;
   /** The ids of the chosen people. */
   value: readonly string[];
-  /** Without it, a choice replaces the one before. */
+  /** Allows several people. Without it, a new choice replaces the previous one. */
   multiple?: boolean;
   onChange(ids: string[]): void;
 }

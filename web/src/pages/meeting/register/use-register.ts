@@ -1,4 +1,4 @@
-// Loads all members and invitees of a meeting's space, for its officers.
+// Loads the register: the list of all members and invitees of a meeting's space, for the meeting's officers.
 
 import { useCallback, useEffect, useState } from "preact/hooks";
 import { api } from "../../../api/client";
@@ -51,7 +51,7 @@ function registerOf(entries: readonly RegisterEntry[]): Register {
   };
 }
 
-/** Loads the register, and reloads it when the floor's member count or total weight changes. */
+/** Loads the register, and reloads it when the meeting's live member count or total weight changes. */
 export function useRegister({ meeting: { id, spaceId }, floor }: LiveMeeting): Loaded<Register> {
   const [data, setData] = useState<Register | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);

@@ -1,7 +1,7 @@
 import { useCallback, useRef, useState } from "preact/hooks";
 import { usePolling } from "../../../components/loading/use-polling";
 
-/** Reloads after `value` has changed, but only every few seconds: in a full hall it changes all the time. */
+/** Reloads when `value` changes, at most every few seconds: in a large meeting it changes constantly. */
 export function useReloadOnChange(value: string | number, reload: () => void): void {
   const [seen, setSeen] = useState(value);
   const latest = useRef(value);

@@ -1,4 +1,4 @@
-// Gives the officers' pages the register, and names people by it.
+// Loads the register (all members and invitees) for a meeting's officer pages, and shows members' names from it.
 
 import type { ComponentChildren } from "preact";
 import { usePerson } from "../../../api/lookups";

@@ -22,7 +22,7 @@ export function useProjector(): void {
   }, []);
 }
 
-/** The number of sizes that meeting.css has. A text that is too long for the smallest scrolls. */
+/** The number of font sizes in meeting.css. A text that does not fit at the smallest size scrolls. */
 const SIZES = 5;
 
 export function FittedText({ children }: { children: ComponentChildren }) {

@@ -49,7 +49,7 @@ export default function Wall({ live }: { live: LiveMeeting }) {
   );
 }
 
-/** Tells the hall how to reach the meeting by phone. The start page leads members who are signed in to it. */
+/** Shows attendees the QR code and URLs to join by phone. The home page links signed-in members to the meeting. */
 function WayIn({ id, isOpen }: { id: string; isOpen: boolean }) {
   const address = (path: string) => <strong dir="ltr">{location.host + path}</strong>;
   return (

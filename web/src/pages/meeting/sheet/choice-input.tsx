@@ -15,7 +15,7 @@ interface Props {
   onChange(value: Choice | null): void;
 }
 
-/** One paper ballot, as a row of buttons. A second tap takes a tick back. */
+/** Lets a teller enter one paper ballot, as a row of toggle buttons or, for points and rankings, a full form. */
 export function ChoiceInput({ vote, value, onChange }: Props) {
   if (!hasTicks(vote)) {
     return (

@@ -5,7 +5,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** A paper ballot with points or an order, in the voter's own form. */
+/** Lets a teller enter a paper ballot with points or a ranking, using the same fields as a voter. */
 export default function FullBallot(props: BallotProps) {
   return (
     <>

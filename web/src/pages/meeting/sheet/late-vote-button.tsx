@@ -17,7 +17,7 @@ import type { OfficerProps } from "../register/with-register";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** Records a vote that the hall has held on paper alone. Its sheet then appears like any other. */
+/** Records afterwards a vote that the meeting held only on paper. Tellers then enter its ballots as usual. */
 export function LateVoteButton({ live, register, floor }: OfficerProps & { floor: Floor }) {
   const { meeting } = live;
   const { zone, hint } = useSpaceZone(live);

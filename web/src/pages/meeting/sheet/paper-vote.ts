@@ -5,14 +5,14 @@ import { proposalOf, subjectOf } from "../core/subject/subjects";
 import type { VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 
-/** A vote as its tellers need it. */
+/** The data of a vote that tellers need to enter its paper ballots. */
 export interface PaperVote extends BallotSpec {
   id: string;
   label: string;
   scale: WeightScale;
 }
 
-/** Null while the copy of the meeting lacks this vote. `amendment` names an amendment to the item with that number. */
+/** Null while the loaded meeting lacks this vote. `amendment` builds an amendment's label from its item's number. */
 export function paperVoteOf(
   { meeting, scale }: LiveMeeting,
   vote: VoteState,
@@ -20,7 +20,7 @@ export function paperVoteOf(
 ): PaperVote | null {
   const subject = subjectOf(meeting, vote.amendmentId ?? vote.itemId);
   const opened = subject?.votes.find(({ proposalId }) => proposalId === vote.proposalId);
-  // The floor's list does not say which vote is a second round, with fewer candidates.
+  // Take the kind from the agenda: the live state omits whether it is a second round, with fewer candidates.
   const proposal = opened ? proposalOf(meeting, { ...vote, kind: opened.kind, textHash: opened.textHash }) : null;
   if (subject === null || proposal === null) {
     return null;

@@ -10,7 +10,7 @@ import type { Sheet } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** The rows and totals as they were before an officer changed or removed them. */
+/** Shows the earlier values of entered paper ballots and totals that an officer has changed or removed. */
 export function SheetCorrections({ sheet, vote, register }: { sheet: Sheet; vote: PaperVote; register: Register }) {
   const { corrections, correctedUrn } = sheet;
   const name = (id: string) => <MemberName id={id} register={register} />;

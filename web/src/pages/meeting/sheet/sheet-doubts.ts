@@ -1,10 +1,10 @@
-// The checks behind the warnings shown before a sheet is handed over, replaced, confirmed or waived.
+// The checks behind the warnings for a sheet: the tellers' record of one vote's paper ballots, a row per voter.
 
 import type { Rules } from "../../../count/model";
 import type { WeightScale } from "../../../i18n/weights";
 import { type Sheet, type SheetValues, sheetRequest, takingPart, weightsWith } from "./sheet-values";
 
-/** The voters who can have a row and have none, unless their proxy holder casts their weight. */
+/** The voters with neither an online ballot nor a row, except those whose proxy holder casts their weight. */
 export function uncountedVoters({ missing, rows }: Pick<Sheet, "missing" | "rows">): string[] {
   const entered = new Set(rows.map(({ voterId }) => voterId));
   const without = new Set(missing.map(({ voterId }) => voterId).filter((id) => !entered.has(id)));
@@ -18,14 +18,14 @@ export function isOutdated({ version }: SheetValues, sheet: Sheet): boolean {
   return version !== sheet.version && (sheet.rows.length > 0 || sheet.corrections.length > 0);
 }
 
-/** Merges two tellers' entries. Null if either has urn totals, or if they disagree about a voter. */
+/** Merges two tellers' entries. Null if they disagree about a voter, or if either entered only totals (an urn). */
 export function mergedValues(mine: SheetValues, stored: SheetValues): SheetValues | null {
   const choices = { ...mine.choices, ...stored.choices };
   const agree = Object.entries(mine.choices).every(([id, one]) => JSON.stringify(one) === JSON.stringify(choices[id]));
   return agree && !mine.isUrn && !stored.isUrn ? { ...stored, hands: mine.hands && stored.hands, choices } : null;
 }
 
-/** The entries that counting without paper would discard, including those still only on this device. */
+/** What is lost if the vote is counted without its paper ballots, including entries not yet sent. */
 export function waiverLosses(sheet: Sheet, typed: SheetValues | null, officerId: string | undefined) {
   return {
     ballots: Math.max(sheet.rows.length, typed ? takingPart(typed).length : 0),
@@ -40,7 +40,7 @@ interface UrnVote {
   scale: WeightScale;
 }
 
-/** The sum of an urn's totals and blanks, and what it must be. Null for points, and while a total is no number. */
+/** For an urn (totals only): their sum, and the range that the voters' weight allows. Null for points or bad input. */
 export function urnSums(values: SheetValues, sheet: Sheet, { rules: { system, method }, choices, scale }: UrnVote) {
   const urn = system === "score" ? undefined : typedUrn(values, choices.length, scale);
   if (!urn) {

@@ -15,7 +15,7 @@ import { type Sheet, type SheetValues, takingPart, weightsWith, withAllOthers, w
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** With fewer paper ballots, the totals of an urn can reveal how people voted. */
+/** With fewer paper ballots than this, even the totals can reveal how people voted. */
 const ENOUGH_FOR_SECRECY = 5;
 const MAX_WITHOUT_SEARCH = 10;
 
@@ -26,7 +26,7 @@ interface Props extends OfficerProps {
   onChange(values: SheetValues): void;
 }
 
-/** Lists the voters without an online ballot. Tellers enter each voter's choice or, for an urn, who took part. */
+/** The form for a vote's paper ballots: each voter's choice or, for an urn, only who voted and the totals. */
 export function SheetFields(props: Props) {
   const { live, register, sheet, vote, values, onChange } = props;
   const { isUrn, hands, choices, voters } = values;
@@ -35,7 +35,7 @@ export function SheetFields(props: Props) {
   const weights = weightsWith(participants, sheet);
   const listed = [...new Set([...weights.keys(), ...participants])];
   const setAside = new Set(sheet.rows.flatMap((row) => (row.setAside ? row.voterId : [])));
-  // In a postal vote, most people without an online ballot did not vote, so no buttons fill in all the rest.
+  // The "all others" buttons are for live meetings: in a postal vote, most without an online ballot did not vote.
   const isInHall = live.meeting.details.form !== "POSTAL";
   const hasVotersLeft = isInHall && participants.length < listed.length;
   const setTookPart = (id: string, isOn: boolean) =>

@@ -1,4 +1,4 @@
-// The questions before a sheet's vote is counted with something missing.
+// Confirmation dialogs for tellers, before a vote is counted with some or all of its paper ballots missing.
 import { confirm } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import { inRegisterOrder } from "../register/register-order";
@@ -33,6 +33,7 @@ export async function mayConfirm(sheet: Sheet, register: Register): Promise<bool
   return left.length === 0 || confirm({ title: text("confirm.question"), body, action: text("confirm.anyway") });
 }
 
+/** Asks before counting the vote without any paper ballots; false if canceled. */
 export function mayWaive(sheet: Sheet, losses: ReturnType<typeof waiverLosses>, register: Register): Promise<boolean> {
   const { ballots, tellerId, needsSecond } = losses;
   const left = uncountedVoters({ ...sheet, rows: [] }).length;

@@ -12,7 +12,7 @@ import { type Sheet, totalsOf } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** A sheet as the server has it, for the officer who compares it with the paper. */
+/** A read-only view of a vote's entered paper ballots, for the second officer to compare with the paper. */
 export function SheetSummary({ sheet, vote, register }: { sheet: Sheet; vote: PaperVote; register: Register }) {
   const { rows, urn, hands, weight, fewVoters } = sheet;
   const totals = urn ? [...urn.totals, urn.blank] : hasTicks(vote) ? totalsOf(sheet, vote.choices.length) : [];
@@ -47,7 +47,7 @@ export function SheetSummary({ sheet, vote, register }: { sheet: Sheet; vote: Pa
   );
 }
 
-/** The weight of each option, and after those that of blank slips. */
+/** Lists each option's total weight. An extra last total is for blank ballots. */
 export function Totals({ totals, vote }: { totals: readonly (string | bigint)[]; vote: PaperVote }) {
   return (
     <>

@@ -1,4 +1,4 @@
-// Converts between a tellers' sheet and the values of its form.
+// Converts between a sheet (the tellers' record of one vote's paper ballots) and the values of its form.
 
 import type { Schemas } from "../../../api/types";
 import type { Choice } from "../../../count/model";
@@ -8,15 +8,17 @@ import type { WeightScale } from "../../../i18n/weights";
 export type Sheet = Schemas["Sheet"];
 
 export interface SheetValues {
-  /** The version of the sheet on which this input builds. */
+  /** The version of the stored sheet that this input is based on. */
   version: number;
+  /** Whether tellers enter only who voted and the totals (an urn), instead of each voter's choice. */
   isUrn: boolean;
+  /** Whether the vote was by a show of hands. */
   hands: boolean;
-  /** The choices on a named sheet, by voter. */
+  /** Each voter's choice, by voter id. Not used for an urn. */
   choices: Readonly<Record<string, Choice>>;
-  /** The voters who took part in an urn. */
+  /** For an urn: the ids of the voters who took part. */
   voters: readonly string[];
-  /** As typed, by option. */
+  /** For an urn: each option's total, as typed. `blank` is the total of blank ballots. */
   totals: readonly string[];
   blank: string;
 }
@@ -35,7 +37,7 @@ export function sheetValuesOf({ version, urnOnly, urn, hands, rows }: Sheet, sca
   };
 }
 
-/** The voters who have a tick. */
+/** The ids of the voters entered so far. */
 export const takingPart = ({ isUrn, voters, choices }: SheetValues) => (isUrn ? voters : Object.keys(choices));
 
 export function withChoice(values: SheetValues, voterId: string, choice: Choice | null): SheetValues {
@@ -43,7 +45,7 @@ export function withChoice(values: SheetValues, voterId: string, choice: Choice 
   return { ...values, choices: choice === null ? others : { ...others, [voterId]: choice } };
 }
 
-/** Gives this choice to all who have neither a ballot nor a row. */
+/** Enters this choice for all voters who have neither an online ballot nor an entry yet. */
 export function withAllOthers(values: SheetValues, { missing }: Sheet, choice: Choice): SheetValues {
   return {
     ...values,
@@ -51,7 +53,7 @@ export function withAllOthers(values: SheetValues, { missing }: Sheet, choice: C
   };
 }
 
-/** The weight of each missing voter if `voters` take part. A giver who votes takes the proxy back. */
+/** The weights of voters without an online ballot. Each of `voters` takes their weight back from their proxy. */
 export function weightsWith(voters: readonly string[], { missing }: Sheet): Map<string, bigint> {
   const taking = new Set(voters);
   const weights = new Map(missing.map(({ voterId, weight }) => [voterId, BigInt(weight)]));
@@ -78,7 +80,7 @@ export function sheetRequest(values: SheetValues, options: number, scale: Weight
   return { version, hands, rows: voters.map((voterId) => ({ voterId })), urn };
 }
 
-/** The weight for each option on a named sheet of ticks, without the rows that are set aside. */
+/** Sums each option's weight from the voters' rows, without rows that are set aside (not counted). */
 export function totalsOf({ rows }: Sheet, options: number): bigint[] {
   return Array.from({ length: options }, (_, i) =>
     rows.reduce(

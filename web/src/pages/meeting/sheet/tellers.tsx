@@ -18,7 +18,7 @@ import { VoteSheet } from "./vote-sheet";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-/** The sheets that votes wait for, the letters of a postal vote, and votes that are entered afterwards. */
+/** The tellers' page content: paper ballots to enter or confirm, postal letters, and votes recorded afterwards. */
 export default function Tellers({ live }: { live: LiveMeeting }) {
   const { meeting, floor, offices } = live;
   const [picked, pick] = useState("");

@@ -6,9 +6,9 @@ import type { Sheet, SheetValues } from "./sheet-values";
 export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
 
 /**
- * A teller's input, which survives a reload and supports undo. Entries stay on the device until the hand-over, because
- * the log records every stored row that is later removed. The server is only told that the teller has begun, so that
- * the chair is warned before counting without paper.
+ * A teller's paper ballot entries, with undo, kept across reloads. They stay in the browser until they are handed over
+ * for confirmation, because the log records every stored row that is later removed. The first edit only saves an empty
+ * sheet, so that the chair is warned before counting without paper.
  */
 export function useSheetInput(meetingId: string, { proposalId, version }: Sheet, onWritten: (sheet: Sheet) => void) {
   const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);
@@ -25,7 +25,7 @@ export function useSheetInput(meetingId: string, { proposalId, version }: Sheet,
           onWritten(data);
           return data;
         },
-        // Another teller was first, or the network is down. The next tick tries again.
+        // Another teller created the sheet first, or the network is down. The next edit retries.
         () => {
           setBegun(null);
           return null;
@@ -46,9 +46,9 @@ export function useSheetInput(meetingId: string, { proposalId, version }: Sheet,
     typed,
     change,
     undo: earlier.length > 0 ? undo : null,
-    /** The version on which a write builds. */
+    /** The sheet version that the next write must send. */
     storedVersion: async () => Math.max(version, (await begun)?.version ?? 0),
-    /** Call it once the server has the input, or the officer has given it up. */
+    /** Clears the local input. Call it once the server has stored it, or the officer has abandoned it. */
     discard: () => {
       setTyped(null);
       setEarlier([]);

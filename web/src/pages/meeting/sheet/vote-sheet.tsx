@@ -26,7 +26,7 @@ const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("
 
 type Props = OfficerProps & { vote: PaperVote };
 
-/** The sheet of one vote. Its input is kept under the vote's id, so no event and no reload clears it. */
+/** One vote's paper ballots (its sheet): a teller enters them and hands them over, and a second officer confirms. */
 export function VoteSheet(props: Props) {
   const loaded = useGet("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
     path: { id: props.live.meeting.id, proposalId: props.vote.id },
@@ -97,7 +97,7 @@ function LoadedSheet({
     );
     toast(text("sheet.confirmed"));
   };
-  // A sheet that has had rows is handed over empty, for a second officer to confirm.
+  // Counts the vote without paper. If the sheet ever had rows, a second officer must confirm it as empty.
   const waive = async () => {
     const losses = waiverLosses(sheet, typed, account.value?.id);
     if (await mayWaive(sheet, losses, register)) {
@@ -135,7 +135,7 @@ function LoadedSheet({
   const undoButton = undo && button(text("undo"), undo);
   const asksWaiver = sheet.state === "HANDED_OVER" && sheet.rows.length === 0;
   const corrections = <SheetCorrections {...{ sheet, vote, register }} />;
-  // The totals of a repeated vote, minus those of this urn, would give the online ballots away.
+  // Too few online ballots: paper totals, subtracted from a repeated vote's totals, would reveal them.
   if (sheet.tooFewOnline && !asksWaiver) {
     return <Notice remedy={waiver}>{text("few-online.shut")}</Notice>;
   }

@@ -16,7 +16,7 @@ const text = messages<typeof import("../../../i18n/actions.en.json")>("actions")
 const TONES: Record<Schemas["ActionStatus"], Tone> = { PENDING: "info", DONE: "good", FAILED: "danger" };
 
 interface Props {
-  /** The proposal. */
+  /** The proposal's id. */
   id: string;
   action: Schemas["ExecutedAction"];
   /** Whether the user may mark this manual action as done. */
@@ -65,7 +65,7 @@ function DoneBy({ id, at, note }: { id: string; at: string; note: string | null 
   );
 }
 
-/** The failed attempts. The receiver's responses are not translated. */
+/** Lists the failed attempts. The webhook receiver's responses are shown untranslated. */
 function Attempts({ of, zone }: { of: readonly Schemas["Attempt"][]; zone: string | null | undefined }) {
   return (
     <details>

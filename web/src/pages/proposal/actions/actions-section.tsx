@@ -126,7 +126,7 @@ function isTimelockOver({ state, timelock }: Schemas["Proposal"]): boolean {
   return isWaiting && timelock?.eta != null && new Date(timelock.eta) <= new Date();
 }
 
-/** Actions that wait for another proposal fail with `state-conflict`, which alone says too little. */
+/** Explains a `state-conflict` that is caused by waiting for another proposal. Null for other errors. */
 function describePredecessorError(problem: DisplayError): string | null {
   const { extensions } = problem as { extensions?: Record<string, unknown> };
   return extensions?.["predecessorId"] ? text("retry.after") : null;

@@ -9,7 +9,7 @@ const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
 const MAX_VOTERS = 20;
 
-/** The verdict of a check that has failed, with all that is wrong. */
+/** Shows that a verification failed, and lists each discrepancy with the voters concerned. */
 export function Discrepancies({ verdict, findings: { wrong } }: { verdict: string; findings: Findings }) {
   return (
     <div class="stack">
@@ -39,7 +39,7 @@ export function Discrepancies({ verdict, findings: { wrong } }: { verdict: strin
   );
 }
 
-/** Saves the remembered checkpoint as evidence. Until then, every check shows the warning again. */
+/** A button that downloads the remembered log checkpoint as evidence and forgets it, which ends the warning. */
 export function EarlierCheckpoint({ onForgotten }: { onForgotten?(): void }) {
   const [note] = useState(rememberedNote);
   if (note === null) {

@@ -36,7 +36,7 @@ interface Checked {
   place: "counted" | "replaced" | "outdated" | "logged" | "unlabelled" | "unlogged" | null;
 }
 
-/** Verifies a receipt, and gives one verdict. It shows the receipt's content only if nothing is wrong. */
+/** Verifies a ballot receipt, the user's own or from a file. Shows its choice only if the check passes. */
 export default function ReceiptCheck({ proposal, verifier }: Props) {
   const me = useStore(account);
   const [signed] = signedBallots(proposal.id);
@@ -64,7 +64,7 @@ export default function ReceiptCheck({ proposal, verifier }: Props) {
     }
   };
   const checkMine = (voterId: string) => {
-    // Otherwise the verdict would seem to be about the chosen file.
+    // Clear the file input, or the verdict would seem to be about that file.
     if (field.current) {
       field.current.value = "";
     }

@@ -1,4 +1,5 @@
-// Puts the statement of a vote into words, for the page and the minutes. `./dao verify` prints the same in English.
+// Formats a vote's statement (the verifier's summary of totals, margin and unproven weight) as table rows for the page
+// and the minutes. `./dao verify` prints the same in English.
 import type { Schemas } from "../../../api/types";
 import { countsHeads, isAsked, reaches, type Share } from "../../../audit/statement/margin";
 import { type Counted, type OfficerShares, REMARKS, type Statement } from "../../../audit/statement/statement";
@@ -13,7 +14,7 @@ const text = messages<typeof import("../../../i18n/verdict.en.json")>("verdict")
 export interface Row {
   label: string;
   value: string;
-  /** Whether it is a part of the row before it. */
+  /** Whether the row is a breakdown of the row before it. */
   isPart?: boolean;
 }
 
@@ -139,7 +140,7 @@ function totals(statement: Statement): string {
     .join("; ");
 }
 
-/** @param isOfEach in an election, each candidate has or lacks the majority */
+/** Describes a required majority or quorum. `isOfEach`: it applies to each candidate of an election separately. */
 function threshold(bar: Schemas["ResultBar"], statement: Statement, isOfEach: boolean): string {
   const scale = countsHeads(bar) ? {} : statement.scale;
   const whole = formatAmount(bar.whole, scale);

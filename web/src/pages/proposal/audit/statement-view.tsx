@@ -5,7 +5,7 @@ import { countRows, type Row, remarksOf, trustRows, waiverRows } from "./stateme
 
 const text = messages<typeof import("../../../i18n/verdict.en.json")>("verdict");
 
-/** With year and zone, because a saved report is read later and elsewhere. */
+/** Formats a time with year and zone, because a saved report is read later and elsewhere. */
 export const formatMoment = (time: unknown): string =>
   intlFormatter("DateTimeFormat", { dateStyle: "medium", timeStyle: "long" }).format(new Date(String(time)));
 

@@ -11,7 +11,7 @@ export interface Verifier {
   run(): Promise<Verification>;
 }
 
-/** Verifies a vote as the page shows it, once for the result and all receipts. Null until it is decided. */
+/** Checks the displayed result against the vote's archive, and keeps the outcome. Null without a result. */
 export function useVerifier(proposal: Schemas["Proposal"], result: Schemas["ResultView"] | null): Verifier | null {
   const [percent, setPercent] = useState<number | null>(null);
   const [outcome, setOutcome] = useState<Verification | null>(null);

@@ -75,7 +75,7 @@ export function Verdict({ result, findings, read, anchor }: Verification & { res
   );
 }
 
-/** The command that completes the check of a token's vote. Without the platform's log, it needs the reader's key. */
+/** The command that checks a token vote on the blockchain. Without this platform's log, it needs the log's key. */
 function ChainCommand({ id, isOfThisPlatform }: { id: string; isOfThisPlatform: boolean }) {
   const source = isOfThisPlatform
     ? `${location.origin}/p/${encodeURIComponent(id)}`

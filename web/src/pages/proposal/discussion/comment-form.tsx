@@ -16,7 +16,7 @@ const text = messages<typeof import("../../../i18n/discussion.en.json")>("discus
 type Comment = Schemas["Comment"];
 
 interface Props {
-  /** The proposal. */
+  /** The proposal's id. */
   id: string;
   /** The comment that this one replies to. */
   parent?: Comment;
@@ -60,7 +60,7 @@ export function CommentForm({ id, parent, onSent, onCancel }: Props) {
   );
 }
 
-/** Changes the text of a comment. The earlier ones stay readable. */
+/** The form that edits a comment. Earlier revisions stay readable. */
 export function EditCommentForm({
   comment,
   onSent,
@@ -103,7 +103,7 @@ function cancelButton(onCancel: (() => void) | undefined) {
   );
 }
 
-/** Adds the end of the mute to the error. */
+/** Rethrows an error. If the user is muted, adds when the mute ends. */
 function rethrowWithMuteEnd(problem: unknown): never {
   const until = problem instanceof Problem && problem.code === "muted" ? problem.extensions["mutedUntil"] : undefined;
   if (typeof until !== "string") {

@@ -10,7 +10,7 @@ import { countsPeople, isMajority, people, share, weight } from "../../../rules/
 const text = messages<typeof import("../../../i18n/proposal.en.json")>("proposal");
 const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
 
-/** The quorum in a tally or a result. `right` is the requirement, multiplied by both denominators. */
+/** The quorum in a tally or result. `right` is the required amount times the rule's and `measured`'s denominators. */
 export type CountedQuorum = Pick<Schemas["Bar"], "measured" | "right" | "reached">;
 
 type Totals = Pick<Schemas["Electorate"], "voters" | "proxies" | "totalWeight">;

@@ -77,7 +77,7 @@ export function ProposalFacts({ proposal, context, quorum, onChange, onWithdrawn
   );
 }
 
-/** For the printed page, because times leave out the current year. */
+/** The year of a time, for the printed page: on screen, times omit the current year. */
 function yearOf(at: string, zone: string | null): string {
   return intlFormatter("DateTimeFormat", { year: "numeric", ...(zone && { timeZone: zone }) }).format(new Date(at));
 }

@@ -1,4 +1,4 @@
-// How one kind of vote differs from another on the page of a proposal. An ordinary vote supplies the defaults.
+// The differences between ordinary, meeting and token votes on a proposal's page. `ordinaryVote` has the defaults.
 import type { ComponentChildren, ComponentType } from "preact";
 import type { Schemas } from "../../../api/types";
 import type { InHall } from "../../../results/turnout";
@@ -6,10 +6,10 @@ import { allowedStopActions, type StopAction, type Viewer } from "../stop-action
 import type { BallotStepsProps } from "../vote/cast/ballot-steps";
 
 export interface VoteKind {
-  /** Keys of messages. */
+  /** The message keys that differ by kind. */
   texts: Record<"published" | "stoppedByAuthor", keyof typeof import("../../../i18n/proposal.en.json")> &
     Record<"delegates" | "receivedWeight", keyof typeof import("../../../i18n/vote.en.json")>;
-  /** What a quorum of people counts. */
+  /** Whether a quorum of voters counts members or wallet addresses. */
   voterUnit: "members" | "addresses";
   /** Whether the key facts load the electorate. */
   needsElectorate: boolean;
@@ -17,9 +17,9 @@ export interface VoteKind {
   isEndedByAdmins: boolean;
   /** Whether a voter can give a proxy for this vote before it opens. */
   offersProxy: boolean;
-  /** Whether the stream of the tally also sends the reader's own ballot. */
+  /** Whether the live tally stream also sends the user's own ballot. */
   streamsOwnBallot: boolean;
-  /** Whether the list of ballots begins with the largest, and shortens their weights. */
+  /** Whether the list of ballots is sorted by weight, largest first, with abbreviated weights. */
   ranksBallots: boolean;
   stopActions(viewer: Viewer): StopAction[];
   /** Shown above the proposal's text. */
@@ -28,11 +28,11 @@ export interface VoteKind {
   voters?(electorate: Schemas["Electorate"] | null): ComponentChildren;
   /** Shown above the options until the vote opens. */
   openingNotice?: ComponentChildren;
-  /** Replaces the ballot that a signed-in voter casts. */
+  /** Replaces the default ballot form. */
   Ballot?: ComponentType<BallotProps>;
   /** The ids of members who are barred from this vote. */
   excluded?: readonly string[];
-  /** Set if turnout is measured against the people in a hall. */
+  /** Set if turnout is measured against the people present at a meeting. */
   hall?: InHall | undefined;
 }
 
@@ -43,7 +43,7 @@ export interface VoteProps {
 
 export interface BallotProps {
   proposal: Schemas["Proposal"];
-  /** Passed in like `options`, because an import would split the files of ordinary votes. */
+  /** The ballot form. Passed as a prop, because importing it would split the JS chunk of ordinary votes. */
   Steps: ComponentType<BallotStepsProps>;
   /** Shown in place of the form to someone who cannot vote. */
   options: ComponentChildren;
@@ -62,7 +62,7 @@ export function ordinaryVote(proposal: Schemas["Proposal"]): VoteKind {
       receivedWeight: "voters.received",
     },
     voterUnit: "members",
-    // A visible tally has the number that the quorum needs, so most votes need no request.
+    // A visible tally already has the quorum's numbers, so only hidden votes need the electorate.
     needsElectorate: isHidden && !!Number(rules?.quorum?.numerator),
     isEndedByAdmins: !!rules?.ending?.chair,
     offersProxy: rules?.delegation?.depth !== "0",

@@ -12,7 +12,7 @@ export function voteKindOf(proposal: Schemas["Proposal"]): VoteKind {
   return rules?.token ? tokenVote(proposal, rules.token) : ordinaryVote(proposal);
 }
 
-/** What the kind of the space adds to the page. It is chosen by the space, because a draft has no final rules yet. */
+/** The extra parts of the page in a token space; else null. Chosen by space, because a draft has no final rules. */
 export function spacePartsOf(space: Schemas["Space"] | undefined) {
   return space?.token ? tokenSpaceParts(space) : null;
 }

@@ -26,7 +26,7 @@ interface Props {
   onChange(): void;
 }
 
-/** Links a vote to its meeting, and says what is special about the vote. */
+/** Shows a vote's meeting and item, with badges such as "second round", its excluded members, and a cancel button. */
 export default function MeetingLine({ proposal, part, viewer, hasCancelButton, onChange }: Props) {
   const { meetingId, itemId, amendmentId, kind, inNotice, heldAt, excluded } = part;
   const meeting = useGet("/api/v1/meetings/{id}", { path: { id: meetingId } }).data;

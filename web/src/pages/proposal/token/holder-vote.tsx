@@ -59,7 +59,7 @@ export default function HolderVote(props: BallotProps) {
   );
 }
 
-/** `session` has the entry and the ballot of the account that is signed in, which need not be the wallet's. */
+/** The ballot form for a wallet. `session` is the signed-in account's ballot status, which may be of another wallet. */
 function WalletBallot({
   proposal,
   Steps,
@@ -69,7 +69,7 @@ function WalletBallot({
 }: BallotProps & { session: Schemas["BallotStatus"] | null }) {
   const { id } = proposal;
   const [saved, setSaved] = useState(() => signedBallots(id));
-  // A locked wallet does not tell its address, so the last known one is used.
+  // A locked wallet does not reveal its address, so the last known one is used.
   const [lastAddress, setLastAddress] = useState(session?.voter?.address ?? saved[0]?.voter ?? null);
   const address = useStore(connectedWallet)?.address ?? lastAddress;
   useEffect(() => void reconnect(), []);

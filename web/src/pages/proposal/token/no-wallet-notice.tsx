@@ -7,7 +7,7 @@ import { announcedCount, installedWallets } from "../../../wallet/discovery";
 
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
 
-/** Warns before a choice that this browser has no wallet. Disappears if a wallet announces itself later. */
+/** Warns that this browser has no crypto wallet. Disappears if a wallet extension registers later. */
 export function NoWalletNotice({ proposalId }: { proposalId: string }) {
   useStore(announcedCount);
   return installedWallets().length > 0 ? null : (

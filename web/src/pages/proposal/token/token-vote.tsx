@@ -34,7 +34,7 @@ export function tokenVote(proposal: Schemas["Proposal"], token: NonNullable<Rule
 
 export function tokenSpaceParts(space: Schemas["Space"]) {
   return {
-    // Anyone can copy the name of a token space, so its web address identifies it.
+    // Anyone can copy the name of a token space, so its URL path identifies it.
     identity: <bdi dir="ltr">/s/{space.slug}</bdi>,
     // Token holders vote without joining, so the discussion offers to follow the space.
     offersFollowing: space.joining === "OPEN",

@@ -24,7 +24,7 @@ export const hasVote = ({ weight }: Schemas["HolderStanding"]): boolean => weigh
 /** Connects a wallet and lets it sign the ballots of one vote. */
 export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): BallotSigner {
   const { id, title, body, choices, withdrawn, rules, actions, startsAt } = proposal;
-  // A choice has only the numbers of options, so it is not carried over to a vote that reads differently.
+  // A choice is only option numbers, so it is resumed only if the proposal's content is unchanged.
   const shown = JSON.stringify([id, title, body, choices, withdrawn, rules, actions, startsAt]);
   const chainId = Number(rules?.token?.chainId);
   const [accountAtMount] = useState(account.value?.id);
@@ -51,7 +51,7 @@ export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): B
         failure.code === "no-wallet" ? null : Promise.reject(failure),
       );
       if (wallet === null) {
-        // The notice above the form says so already.
+        // The notice above the form already says that there is no wallet.
         return null;
       }
       const path = { id, address: wallet.address };

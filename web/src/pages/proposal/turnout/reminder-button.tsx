@@ -8,7 +8,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/turnout.en.json")>("turnout");
 
-/** The clock of this device can be a little behind that of the server. */
+/** Tolerance for a device clock that is behind the server's. */
 const CLOCK_SKEW = 120_000;
 
 interface Props {
@@ -26,7 +26,7 @@ export function ReminderButton({ id, turnout: { remindedAt, remindableAt }, onCh
       await api.post("/api/v1/proposals/{id}/turnout/reminders", { path: { id } });
       toast(text("reminded"));
     } finally {
-      // Another admin may have been faster.
+      // Reload on errors too: another admin may have just sent a reminder.
       onChange();
     }
   };

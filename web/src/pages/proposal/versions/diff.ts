@@ -49,7 +49,7 @@ function diffTokens(before: readonly string[], after: readonly string[]): DiffPi
 }
 
 function shortestEdit(old: readonly string[], next: readonly string[]): DiffPiece[] {
-  /** After each number of changes: how far each diagonal gets in `old`. */
+  /** For each number of changes: the furthest index in `old` that each diagonal reaches. */
   const reached: Map<number, number>[] = [];
   let last = new Map([[1, 0]]);
   for (let changes = 0; changes <= Math.min(old.length + next.length, MAX_CHANGES); changes++) {

@@ -26,13 +26,13 @@ export function isSealed({ state, rules }: Schemas["Proposal"]): boolean {
 }
 
 export function ballotSpecOf({ system: drafted, rules, choices, body, withdrawn = [] }: Motion): BallotSpec {
-  // Only the rules are in the log, and a choice is encrypted and counted by them.
+  // Prefer the rules' voting system: only the rules are in the public log, and encryption and counting use them.
   const system = rules?.system ?? drafted;
   const profiles = isElection(system, rules ?? {}) ? splitProfiles(body, choices).profiles : [];
   return { system: system as VotingSystem, rules: rules ?? {}, choices: choices.map(choiceName), profiles, withdrawn };
 }
 
-/** Whether a ballot was cast on paper: only those from a tellers' sheet are stored after the end. */
+/** Whether a ballot was cast on paper. Only paper ballots, which tellers enter, are stored after the vote's end. */
 export function isOnPaper({ rules, endsAt }: BallotProposal, { castAt }: { castAt: string }): boolean {
   return !!rules?.paper && Date.parse(castAt) >= Date.parse(endsAt);
 }

@@ -38,7 +38,7 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
   }
   const model = { ...modelOfTally(tally, system, rules, proposal), withdrawn: proposal.withdrawn };
   const short = withShortAmounts(model);
-  // The chart of for and against marks the majority itself.
+  // Lists only thresholds that need attention. A yes/no vote's chart already shows the majority.
   const open = model.thresholds.filter(
     (one) => !(system === "basic" && one.name === "approval") && (!one.holds || !describeThreshold(one).isGood),
   );

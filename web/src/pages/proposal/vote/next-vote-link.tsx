@@ -12,7 +12,7 @@ const MAX_COUNTED = 100;
 export function NextVoteLink({ after }: { after: string }) {
   const { space } = useVoter();
   const [known] = useState(knownPending);
-  // The key is not sent. It keeps the cached answer from before this ballot from being shown.
+  // `key` is only a cache key. It prevents showing a list that was cached before this ballot.
   const loaded = useGet(known ? null : "/api/v1/users/me/pending-votes", { query: { limit: MAX_COUNTED }, key: after });
   const [data, problem] = [known ?? loaded.data, loaded.problem];
   const pending = data?.items.filter(({ proposalId }) => proposalId !== after) ?? [];

@@ -1,4 +1,4 @@
-// The options of a vote, where no ballot shows them.
+// Read-only lists of a vote's options and candidates, for pages that show no ballot form.
 
 import type { Schemas } from "../../../api/types";
 import { CandidateRow } from "../../../ballots/candidate-row";

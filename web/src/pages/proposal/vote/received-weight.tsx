@@ -7,7 +7,7 @@ import { DelegationChart } from "../../../results/charts/delegation-chart";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
-/** The parts of a proxy's weight, and who gave them. */
+/** Shows a delegate's own and received weight, and who delegated it. */
 export default function ReceivedWeight({ voter, scale }: { voter: Schemas["VoterView"]; scale: WeightScale }) {
   const { ownWeight, receivedWeight, overriddenWeight, received, userId } = voter;
   const overridden = BigInt(overriddenWeight ?? 0);

@@ -30,7 +30,7 @@ interface Props {
   isNew?: boolean;
   /** Left out once the vote is over. */
   onChange?: () => void;
-  /** The next step. */
+  /** Shown below the ballot, such as a link to the next vote. */
   children?: ComponentChildren;
 }
 
@@ -39,7 +39,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
   const heading = useRef<HTMLHeadingElement>(null);
   const { id: readerId, hasOnlyLink, space, holder } = useVoter();
   const castBy = receipt.castBy === readerId ? null : receipt.castBy;
-  // A giver's own ballot always replaces that of their proxy holder.
+  // A ballot cast by a proxy holder is never final: the member's own ballot replaces it.
   const isFinal = useIsFinal(proposal) && !castBy;
   const holderName = castBy === holder?.id ? holder?.name : castBy && !hasOnlyLink && <PersonName id={castBy} />;
   const withdrawn = formatList(proposal.choices.filter((_, i) => proposal.withdrawn?.includes(i + 1)));

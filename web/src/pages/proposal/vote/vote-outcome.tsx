@@ -24,7 +24,7 @@ import { StoredBallot } from "./stored-ballot";
 import { WhoVotedHow } from "./voters/who-voted-how";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
-/** Counting takes a few seconds. */
+/** How often to ask for the result. Counting takes a few seconds. */
 const POLL_INTERVAL = 4000;
 
 const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], <Skeleton />);

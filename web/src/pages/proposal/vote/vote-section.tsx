@@ -32,7 +32,7 @@ const VoteOutcome = lazy(
 const SecretTurnout = lazy(() => import("./secret/secret-turnout"), ["secret"], null);
 
 interface PhaseProps extends VoteProps {
-  /** Gets the quorum of each tally, and of the result. */
+  /** Called with the quorum of each live tally, and of the result. */
   onQuorum?: ((quorum: CountedQuorum) => void) | undefined;
 }
 

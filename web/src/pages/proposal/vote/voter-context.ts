@@ -12,14 +12,14 @@ export interface LinkVoter {
 export interface Voter {
   /** Null for guests. */
   id: string | null;
-  /** Null until it is known. A link does not tell the slug. */
+  /** Null until it is loaded. Link voters get no slug. */
   space: (LinkVoter["space"] & { slug?: string }) | null;
   /**
    * Whether the voter has only a link. Its access token can only read this proposal, its tally and the voter's entry,
    * and cast the ballot, so make no other requests.
    */
   hasOnlyLink: boolean;
-  /** In a meeting, the holder of the voter's proxy. A link cannot look up names. */
+  /** In a meeting, the member who holds the voter's proxy. Has the name, because link voters cannot look it up. */
   holder?: { id: string; name: string } | null | undefined;
 }
 

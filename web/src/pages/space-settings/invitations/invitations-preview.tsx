@@ -117,7 +117,7 @@ function RoleQuestion({ list, elevatedRoles }: { list: PreviewedList; elevatedRo
   );
 }
 
-/** A list skips people who have declined or left. This button invites one of them anyway. */
+/** An import skips people who have declined or left. This button invites one of them anyway. */
 function InviteAnyway({ row, slug, onInvited }: { row: Row; slug: string; onInvited(): void }) {
   const [isSent, setSent] = useState(false);
   const { person, name, role, weight, message, language } = row;

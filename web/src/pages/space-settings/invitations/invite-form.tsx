@@ -19,7 +19,7 @@ import { InvitationsPreview } from "./invitations-preview";
 const text = messages<typeof import("../../../i18n/manage-invitations.en.json")>("manage-invitations");
 const MAX_ROWS = 5_000;
 
-/** The form that invites people: one field takes an address, a pasted list or a file, and a preview follows. */
+/** The form that invites people: one field takes an e-mail address, a pasted list or a file, and a preview follows. */
 export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(): void }) {
   const [typed, setTyped, forgetDraft] = useDraft(`invite/${managed.space.id}`, "");
   const [file, setFile] = useState<File | null>(null);
@@ -34,7 +34,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
   };
   const showPreview = ({ role = "MEMBER", weight = "", message = "", locale = "" }: FormValues) =>
     loadPreview(file ?? typed, async (content, { corrections = [], ...query }) => {
-      // Reload the space, because answering the preview may have changed its weight decimals.
+      // Reloads the space, because an answer to the preview's questions may have changed its weight decimals.
       const scale = weight === "" ? managed.space : (await api.get("/api/v1/spaces/{idOrSlug}", { path })).data;
       const offer = {
         role: role as Role,

@@ -1,4 +1,4 @@
-// All questions about a list in one notice, each with the server's best guess chosen.
+// The server's questions about an ambiguous list import (columns, encoding, doubtful rows), with its guesses selected.
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";

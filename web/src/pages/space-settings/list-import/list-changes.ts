@@ -1,4 +1,4 @@
-// Sorts the rows of a list's preview by what happens to each person.
+// Groups the rows of a member import's preview: people who lose weight or a role, other changes, and new people.
 import type { Schemas } from "../../../api/types";
 import { isAtLeast, type Role } from "../../../rules/roles";
 

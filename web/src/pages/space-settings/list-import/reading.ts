@@ -1,4 +1,5 @@
-// How the server is to read a list: the answers to its questions, and the corrected cells.
+// The `Reading` of a list import: the options that tell the server how to parse the file. It consists of the user's
+// answers to the server's questions, and of corrected cells.
 import type { Schemas } from "../../../api/types";
 
 export type Question = Schemas["ListQuestion"];
@@ -7,7 +8,9 @@ export interface Reading {
   guess?: boolean;
   sheet?: string;
   encoding?: string;
+  /** Answers such as "3:WEIGHT", which give a column a meaning. */
   column?: string[];
+  /** Answers of the form "<id>:USE" or "<id>:SKIP", for groups of doubtful rows. */
   group?: string[];
   decimalMark?: Schemas["DecimalMark"];
   repeated?: Schemas["ListRepeats"];

@@ -9,7 +9,7 @@ import { FIRST_READING, keepAnswered, merge, type Question, type Reading } from 
 
 export type ListPreview = Schemas["ListPreview"];
 
-/** A list with its answers and its preview. */
+/** An imported list with the server's preview. `reading` has the user's answers on how to parse it. */
 export interface PreviewedList {
   reading: Reading;
   preview: ListPreview;

@@ -67,7 +67,7 @@ export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
     }
     const weight = requireWeight("weight", typed, space);
     const isNew = email && email !== emailBefore;
-    // A new e-mail address is saved after the name, so that its invitation has the corrected name.
+    // Keeps the old e-mail address for now. A new one is saved after the name, so that its invitation has the new name.
     const sharedAddress = email ? emailBefore || values["sharedBefore"] : values["sharedAddress"];
     await api.put(DETAILS, { path, body: { name, ...(sharedAddress && { sharedAddress }) } });
     if (isNew) {

@@ -20,7 +20,7 @@ const text = messages<typeof import("../../../i18n/manage-members.en.json")>("ma
 interface Props {
   member: Schemas["Member"];
   slug: string;
-  /** Null where a token gives the weights. */
+  /** Null in a token space, where weights come from token balances and cannot be edited. */
   scale: WeightScale | null;
   /** The roles that the user may give. */
   assignable: readonly Role[];

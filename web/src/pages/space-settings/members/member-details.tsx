@@ -1,4 +1,4 @@
-// The fields for the number and the postal address of a member or invitee, and a button that opens only them.
+// The form fields for a member's or invitee's member number and postal address, and a button that edits only these.
 import { api } from "../../../api/client";
 import { forget, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";

@@ -34,7 +34,7 @@ export function ruleChoiceOf(settings: SpaceSettings, name: DefaultedRule): stri
   return typeof rule === "string" ? rule : DEFAULTS[name];
 }
 
-/** How many times a vote can be passed on: "0" to "8". */
+/** The maximum length of a delegation chain, "0" to "8". "0" forbids delegation. */
 export function delegationDepthOf(settings: SpaceSettings): string {
   return (ruleOf(settings, "delegation") as { depth?: string } | undefined)?.depth ?? "1";
 }

@@ -16,6 +16,7 @@ interface RuleProps {
   options: readonly { value: string; label: string }[];
 }
 
+/** A drop-down for one rule. It and the inputs below are the parts of the form for a space's rules. */
 export function RuleSelect({ name, label, value, options }: RuleProps) {
   return (
     <Select name={name} label={label}>

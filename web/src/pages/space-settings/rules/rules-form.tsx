@@ -75,7 +75,7 @@ export function RulesForm({ space, settings, onSave }: Props) {
   );
 }
 
-/** Moves an error about the token to its field, and names the address that is wrong. */
+/** Moves an error about the ERC-20 token to its field, and names the excluded wallet address that is wrong. */
 function atTokenField(problem: unknown, { token }: SpaceSettings): unknown {
   const error = problem instanceof Problem ? problem.fields[0] : undefined;
   const match = /^settings\.token(?:\.excluded\[(\d+)\])?$/.exec(error?.field ?? "");

@@ -18,7 +18,7 @@ interface Props {
   token: Schemas["TokenSettings"];
 }
 
-/** The fields of the rules form that say which holders vote. */
+/** The fields of the rules form that say which holders of the space's ERC-20 token may vote. */
 export default function TokenSection({ space, token, excluded }: Props & { excluded: readonly string[] }) {
   const path = { chainId: Number(token.chainId), contract: token.contract };
   const facts = useGet("/api/v1/chains/{chainId}/tokens/{contract}", { path }).data;

@@ -17,7 +17,10 @@ interface Props {
   shownAs: Pick<Place, "size" | "threshold" | "certificates">;
 }
 
-/** After the key ceremony: shows the fingerprint that this device signed, for comparison, and the recovery sheet. */
+/**
+ * Shown to a trustee once the group has generated its key: the fingerprint that this device signed, to compare with the
+ * other trustees, and the printable key backup (recovery sheet).
+ */
 export function FinishedKey({ spaceName, code, shownAs: { size, threshold, certificates } }: Props) {
   const { group, logKey } = new TrusteeMemory(code);
   const [shown, setShown] = useState(group);

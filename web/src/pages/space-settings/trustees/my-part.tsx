@@ -23,7 +23,10 @@ interface Props {
   reload(): void;
 }
 
-/** A trustee's part in the key ceremony: saves the recovery sheet, then runs each round while the page is open. */
+/**
+ * The user's part, as a trustee, in generating the key for secret votes (the ceremony). The user saves a recovery code;
+ * then this sends their message for each round while the page is open.
+ */
 export default function MyPart({ space, group, userId, reload }: Props) {
   const { id, round, trustees, threshold, certificates, polynomials } = group;
   const index = trustees.findIndex((one) => one.userId === userId) + 1;
@@ -89,7 +92,10 @@ export default function MyPart({ space, group, userId, reload }: Props) {
   );
 }
 
-/** The trustee's recovery code: the one that this device used for the seat, or a stored one that matches. */
+/**
+ * The trustee's recovery code: the one that this device used for this group, or a stored one that matches. `seat` and
+ * `inSpace` are storage keys, for this user in this group and in this space.
+ */
 function useCode(
   place: Place,
   seat: string,

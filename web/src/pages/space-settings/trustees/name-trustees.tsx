@@ -25,7 +25,7 @@ interface Props {
   onNamed(): void;
 }
 
-/** The form in which an admin appoints trustees. */
+/** The form in which an admin appoints trustees, the members who share the key of secret votes. */
 export function NameTrustees({ spaceId, replacing, onNamed }: Props) {
   const [q, setQ] = useState("");
   const [chosen, setChosen] = useState<readonly Person[]>([]);

@@ -27,7 +27,7 @@ interface Props {
   reload(): void;
 }
 
-/** A group of trustees who were appointed together, during or after their key ceremony. */
+/** Shows a group of trustees, who share the key of secret votes, and their progress in generating that key. */
 export function TrusteeGroup({ canDismiss, ...props }: Props) {
   const { space, group, userId, reload } = props;
   const { round, trustees, threshold } = group;

@@ -21,7 +21,7 @@ const text = messages<typeof import("../../../i18n/manage-webhooks.en.json")>("m
 export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webhook"]; isNew: boolean }) {
   const [webhook, setWebhook] = useState(loaded);
   const [isRemoved, setRemoved] = useState(false);
-  // Counts the saves that sent a test; 0 if the last one sent none.
+  // Counts the saves that sent a test message; 0 if the last save sent none.
   const [tests, setTests] = useState(isNew ? 1 : 0);
   const { id, spaceId, url, format, events, active, gone } = webhook;
   const isChat = format !== "JSON";
@@ -33,7 +33,7 @@ export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webh
     forget("/api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries", { path });
     setTests(body.active ? tests + 1 : 0);
   };
-  // A failed test may have switched the webhook off. The card shows the failure even if this request fails.
+  // Reloads the webhook, because a failed test may have disabled it. Errors are ignored: the failure is shown anyway.
   const refresh = () =>
     api.get("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path }).then(
       ({ data }) => setWebhook(data),

@@ -12,7 +12,7 @@ import { JoinRequestDialog, PendingJoinRequest, readJoinRequestTime } from "./jo
 
 const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 
-/** What non-members see in a space's header: a button to join or to ask, or a note that it takes an invitation. */
+/** Shown to non-members in a space's header: a button to join or request to join, or a note "by invitation only". */
 export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange(): void }) {
   const [isAsking, setAsking] = useState(false);
   const [requestedAt, setRequestedAt] = useState(() => readJoinRequestTime(space.id));

@@ -1,4 +1,4 @@
-// How one kind of space differs from another on its pages.
+// The differences between ordinary and token spaces on a space's pages.
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../../../api/types";
 
@@ -12,7 +12,7 @@ export interface LoadedSpace {
 }
 
 export interface SpaceKind {
-  /** Keys of messages. */
+  /** The message keys that differ by kind. */
   texts: Record<"join" | "joined" | "leave" | "leaveHint", keyof typeof import("../../../i18n/space.en.json")>;
   /** The tabs between the proposals and the rules. */
   tabs: SpaceTab[];

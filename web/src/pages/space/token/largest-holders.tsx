@@ -14,7 +14,7 @@ import { formatWeight } from "../../../i18n/weights";
 
 const text = messages<typeof import("../../../i18n/token-holders.en.json")>("token-holders");
 
-/** Addresses with so many zeros that no key for them can be found. */
+/** Burn addresses: they have so many zeros that no private key for them can be found. */
 const BURN_ADDRESS = /^0x(0{32}|dead0{18})/;
 const SETTINGS = "/api/v1/spaces/{idOrSlug}/settings";
 

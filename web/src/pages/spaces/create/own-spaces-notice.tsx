@@ -5,7 +5,7 @@ import { canManage } from "../../../rules/roles";
 
 const text = messages<typeof import("../../../i18n/new-space.en.json")>("new-space");
 
-/** Offers their existing spaces to people who have come from the start page for a vote or a meeting. */
+/** Links to the user's existing spaces, if they came from the start page to hold a vote or a meeting. */
 export function OwnSpacesNotice() {
   const isMeeting = location.search === "?for=meeting";
   const own = useGet(isMeeting || location.search === "?for=vote" ? "/api/v1/users/me/spaces" : null).data?.items ?? [];

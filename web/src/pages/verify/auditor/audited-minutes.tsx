@@ -1,4 +1,4 @@
-// Renders the minutes as HTML, because generating a PDF requires an account.
+// Shows an auditor the minutes of a vote or meeting. They are HTML, because generating a PDF needs an account.
 import "../../chunks/verdict";
 import { useRef } from "preact/hooks";
 import { Await } from "../../../components/loading/await";

@@ -23,11 +23,11 @@ interface Props {
   source: ArchiveSource;
   isAnchored: boolean;
   loadNames: ((voteId: string) => Promise<Names>) | undefined;
-  /** Called with whether the voters differ from the register that the user has chosen. */
+  /** Called with whether the voters differ from the member list that the user has chosen as a file. */
   onCompared(differs: boolean): void;
 }
 
-/** The people in an archive: who could vote, how they compare with a register, and the receipt of one of them. */
+/** Lists an archive's eligible voters, and lets the user compare them with a member list or check a receipt. */
 export default function ArchivedPeople({ source, isAnchored, loadNames, onCompared }: Props) {
   const [chosen, choose] = useState<Names | null>(null);
   const people = useLoaded(async () => {

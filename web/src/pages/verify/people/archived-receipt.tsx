@@ -34,7 +34,7 @@ interface Props {
 
 type Outcome = (PlacedReceipt & SoundArchive & { receipt: Schemas["Receipt"] }) | { refusal: string };
 
-/** Checks the receipt that a member has sent against the archive of its vote or meeting. */
+/** Lets an auditor check a member's receipt file against the archive of its vote or meeting. */
 export default function ArchivedReceipt({ find, isAnchored }: Props) {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const check = async (file: File): Promise<Outcome> => {

@@ -14,7 +14,7 @@ interface Props<T> {
   onRead(content: T | null, fileName: string): void;
 }
 
-/** Reads a file on this device, and says why if it cannot. */
+/** A file input that parses the chosen file in the browser with `read`, and shows its errors. */
 export function FileField<T>({ label, hint, read, onRead }: Props<T>) {
   const id = useId();
   const describeError = useDescribeError();

@@ -11,7 +11,7 @@ import { canonicalJson } from "../../../crypto/canonical-json";
 export interface PlacedReceipt {
   findings: Findings;
   vote: ShownVote;
-  /** Null if the receipt is not genuine. */
+  /** Whether the ballot was counted, or replaced by a later one. Null if the receipt is not genuine. */
   place: "counted" | "replaced" | null;
 }
 

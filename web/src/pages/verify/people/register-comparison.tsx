@@ -20,7 +20,7 @@ interface Props {
   onCompared(differs: boolean): void;
 }
 
-/** Compares the voters of each vote with the reader's own register. */
+/** Compares each vote's eligible voters (its roll) with a member list that the auditor chooses as a file. */
 export function RegisterComparison({ rolls, names, onCompared }: Props) {
   const [register, setRegister] = useState<{ people: Person[]; file: string } | null>(null);
   return (

@@ -34,7 +34,7 @@ export function VoterName({ voter, names }: { voter: Voter; names: Names }) {
   );
 }
 
-/** The people of one vote by name, with their weights and whether they have voted. */
+/** A searchable list of a vote's eligible voters (its roll), with their weights and whether they have voted. */
 export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Names }) {
   const [rollIndex, setRollIndex] = useState(0);
   const [search, setSearch] = useState("");

@@ -32,7 +32,7 @@ export function copyValues(
     ...(source.rules?.token ? ["token", "delegation"] : []),
     ...(isCorrection ? [] : ["inviteesEligible"]),
   ];
-  // Published rules are complete, and a draft holds only what differs.
+  // Published rules are complete, but a draft holds only those that differ from the space's defaults.
   const own = Object.entries(values.rules).filter(
     ([name, rule]) =>
       !renewed.includes(name) && canonicalJson(rule) !== canonicalJson(Reflect.get(usual, name) ?? null),

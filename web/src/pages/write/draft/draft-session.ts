@@ -7,14 +7,16 @@ import { isPatchApplied, mergePatch } from "./merge-patch";
 
 type Saved = Pick<ApiResponse<Schemas["Proposal"]>, "data" | "etag">;
 
-/** The server's copy of a draft. The first save creates it; later ones go one at a time, each with the last ETag. */
+/** Saves, publishes and deletes a draft on the server. Saves run one at a time, each with the latest ETag. */
 export class DraftSession {
   /** Suspends autosave, which must not overwrite the version that is being published. */
   isPublishing = false;
   private readonly spaceId: string;
   private readonly keyOf: (content: unknown) => string;
   private saved: Saved | null;
+  /** The JSON of the last saved content, to skip saves without changes. */
   private sent = "";
+  /** The latest save, which the next request waits for. */
   private last: Promise<unknown> = Promise.resolve();
 
   /** `keyOf` gives the idempotency key of a request. */

@@ -23,7 +23,7 @@ export function mergePatch(before: Json, after: Json): Json {
   return patch;
 }
 
-/** Tolerates that the server trims texts and replaces removed fields with defaults. */
+/** Whether `value` already has the patch's changes. Allows for the server's trimming and its defaults. */
 export function isPatchApplied(patch: unknown, value: unknown): boolean {
   if (patch === null || patch === undefined) {
     return true;

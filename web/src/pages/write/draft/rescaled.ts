@@ -7,7 +7,7 @@ export function rescaled<T>(value: T, from: WeightScale, to: WeightScale): T {
     if ((name !== "amount" && name !== "threshold") || typeof one !== "string" || countsPeople) {
       return one;
     }
-    // In whole weights, at least 2.5 is at least 3, and more than 2.5 is more than 2.
+    // Rounds so that the rule keeps its meaning: "at least 2.5" becomes 3, and "more than 2.5" becomes 2.
     const up = this.comparison === "GE" || name === "threshold" ? unitWeight(from) - 1n : 0n;
     return String((BigInt(one) * unitWeight(to) + up) / unitWeight(from));
   });

@@ -8,9 +8,9 @@ interface Props {
   /** Why publishing was refused. */
   refusal: string | null;
   lacksTrustees: boolean;
-  /** Set for a secret token vote, where public balances can reveal ballots. */
+  /** Set for a secret token vote, where public balances can reveal ballots. Switches to a hidden tally instead. */
   onHideCount: (() => void) | null;
-  /** Set if different weights would give secret ballots away. */
+  /** Set if unequal weights could reveal secret ballots. Switches to one vote per member. */
   onOneVote: (() => void) | null;
   /** Set if unsaved input was restored. */
   onUndo: (() => void) | null;

@@ -1,7 +1,7 @@
 import type { Schemas } from "../../../api/types";
 import type { Rules } from "../draft-rules";
 
-/** With two ballots, each voter could work out the other's. */
+/** The default minimum of ballots in a secret vote. With two, each voter could work out the other's choice. */
 const LEAST_BALLOTS = 3;
 
 export interface ElectorateRules {
@@ -10,7 +10,10 @@ export interface ElectorateRules {
   leastBallots?: string;
 }
 
-/** Suggests rules for this electorate. A later start may bring other voters, whose ballots must stay secret too. */
+/**
+ * Suggests the rules that depend on who can vote, and counts the voters. If the vote `startsLater`, the voters may
+ * still change, so the rules for secrecy are cautious.
+ */
 export function proposeRules(
   set: Rules,
   size: Schemas["ElectorateSize"] | null,

@@ -1,7 +1,8 @@
-// The duration of a draft's vote: its default, the options, and the end that follows from it.
+// The duration of a draft's vote: its default, the options offered, the resulting end, and its local storage.
 import type { Schemas } from "../../../api/types";
 import { readDraft, removeDraft, writeDraft } from "../../../components/form/drafts";
 
+/** One day, in seconds. */
 export const DAY = 86_400;
 const HOUR = 3_600_000;
 /** For spaces that set no duration. */
@@ -28,9 +29,8 @@ export function endAfter(seconds: number, start: Date): Date {
 const draftKey = (id: string) => `write/${id}/length`;
 
 /**
- * The chosen duration in seconds; null for a fixed end. The server only stores an end, and a vote that starts on
- * publication must not shrink while its author writes, so the device stores the duration. It holds until the end is
- * changed elsewhere.
+ * The duration in seconds that the author chose; null for a fixed end, or if the end was changed elsewhere. The browser
+ * stores it: the server keeps only an end time, so the vote would get shorter while the author writes.
  */
 export function readDuration({ id, endsAt }: Pick<Window, "id" | "endsAt">): number | null {
   const saved = readDraft<{ seconds: number; endsAt: string }>(draftKey(id));

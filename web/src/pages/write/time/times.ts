@@ -12,7 +12,7 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 export interface Times {
   /** Empty if the vote opens when it is published. */
   start: string;
-  /** Seconds; null for a fixed end. */
+  /** The duration in seconds; null if the vote has the fixed `end` instead. */
   length: number | null;
   end: string;
 }

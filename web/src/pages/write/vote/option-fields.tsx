@@ -22,6 +22,7 @@ interface Props {
   onChange(value: OptionValues): void;
 }
 
+/** Edits a vote's options or candidates, with seats, costs and profiles where the voting system needs them. */
 export function OptionFields({ path = "", system, value, onChange }: Props) {
   const { choices, costs, profiles } = value;
   const isElection = system === "election";

@@ -9,7 +9,7 @@ import { parseAmount } from "./parse-amount";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** An election is approval with seats. */
+/** A voting system, or "election", which is approval voting with a number of seats. */
 export type Kind = System | "election";
 
 export const ELECTION_SWITCHES = ["majority", "second-round", "runoff", "none", "shuffled"] as const;
@@ -24,6 +24,7 @@ export interface OptionValues {
   seats: string;
   /** How many candidates a ballot can name; empty for as many as there are seats. */
   most: string;
+  /** The `ELECTION_SWITCHES` that are on. */
   switches: readonly string[];
 }
 

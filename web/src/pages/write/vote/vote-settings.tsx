@@ -1,4 +1,4 @@
-// The settings that a single vote and an item of a meeting share.
+// The rule fields, such as secrecy and quorum, that a standalone vote and a meeting's agenda item share.
 import type { ComponentChildren } from "preact";
 import type { Schemas } from "../../../api/types";
 import { Checkbox } from "../../../components/form/checkbox";

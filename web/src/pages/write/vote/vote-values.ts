@@ -16,7 +16,7 @@ const USUAL_SWITCHES = ["none", "shuffled", "runoff", "second-round"];
 export interface VoteValues extends OptionValues {
   system: Kind;
   secret: boolean;
-  /** Whether an election offers "No"; null leaves it to the number of candidates. */
+  /** Whether an election offers "No"; null to decide by the number of candidates. */
   offersNo: boolean | null;
 }
 
@@ -81,6 +81,7 @@ export function validateVote(values: VoteValues): (FieldProblem | null)[] {
     : [];
 }
 
+/** Adds the voting system's parameters from the form, such as seats or budget, to the rules. */
 export function withMethod(kept: Rules, values: VoteValues): Rules {
   const { system, budget, seats, most, switches } = values;
   const { choices, costs } = filledRows(values);

@@ -19,7 +19,7 @@ export interface AgendaEntry {
   parent: number | null;
 }
 
-/** If the own numbers repeat, the items are counted anew. */
+/** Numbers the items. Keeps the pasted numbers unless they repeat; in that case renumbers from 1. */
 export function numbered(items: readonly Outlined[]): AgendaEntry[] {
   const own = count(items, true);
   return new Set(own.map(({ number }) => number)).size === own.length ? own : count(items, false);

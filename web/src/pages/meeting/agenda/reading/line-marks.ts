@@ -1,17 +1,17 @@
-// Reads what could be the number or bullet of one line. Its neighbours decide whether it is: see `list-marks.ts`.
+// Finds the possible marks (list numbers or bullets) of one line. `list-marks.ts` picks the real ones by context.
 
 /** `word` is any repeated word before a number, and `ordinal` a number in words. */
 export type MarkForm = "label" | "word" | "ordinal" | "digit" | "bare" | "dotted" | "time" | "letter" | "bullet";
 
 export interface Mark {
   form: MarkForm;
-  /** Marks of one style count together: "a" and "A", or the word before the number. */
+  /** Marks with the same style form one sequence. Examples: "a", "A", or the word before the number. */
   style: string;
   /** The number as the agenda shows it, such as "2a" or "IV". Empty for bullets and times. */
   number: string;
   /** The mark's position in its sequence, from 1. For "2.3" it is 3. */
   count: number;
-  /** False if a title can begin like it, as "2. Vorsitzender", "50 years" and "A. Smith" do. */
+  /** False if the mark could also be the start of a title, as in "2. Vorsitzender", "50 years" or "A. Smith". */
   isCertain: boolean;
   title: string;
 }
@@ -50,7 +50,7 @@ const FORMS: [MarkForm, RegExp][] = [
 
 export const withoutEmphasis = (title: string) => title.replace(/^(\*\*?)(\S.*?)\1/, "$2");
 
-/** All readings of the beginning of a line, the likeliest first. */
+/** All ways to read the start of a line as a mark, the likeliest first. */
 export function marksOf(line: string): Mark[] {
   const title = withoutEmphasis(line.replace(BULLET, ""));
   const marks = FORMS.flatMap(([form, start]) => {
@@ -69,7 +69,7 @@ export function marksOf(line: string): Mark[] {
   return BULLET.test(line) ? [marks.find(({ isCertain }) => isCertain) ?? bullet] : marks;
 }
 
-/** An "i" is the first Roman number, or the ninth letter. */
+/** The possible positions of a typed number in its sequence: "i" is Roman 1 or the ninth letter. */
 function countsOf(form: MarkForm, style: string, typed: string): Pick<Mark, "style" | "number" | "count">[] {
   const number = typed.replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16)).replace(/^0(?=\d)| /g, "");
   const lower = number.toLowerCase();

@@ -1,4 +1,4 @@
-// Decides which lines of a pasted text have a number or bullet: those that continue the count and form of a list.
+// Decides which pasted lines have a mark (list number or bullet): those that fit the sequence and form of a list.
 
 import { type Mark, marksOf } from "./line-marks";
 import { breaksOff, type Line } from "./pasted-lines";
@@ -14,7 +14,7 @@ interface Candidate extends Mark {
 }
 
 const NUMBERED = "number";
-/** The level of numbers inside a list that has numbers itself. */
+/** The level of a numbered list that is nested in another numbered list. */
 export const INNER = "inner";
 
 export function withMarks(lines: readonly Line[]): MarkedLine[] {
@@ -27,7 +27,7 @@ export function withMarks(lines: readonly Line[]): MarkedLine[] {
       marked[mark.at] = { ...line, mark, level: levelOf(mark, line) };
     }
   };
-  // A single heading of Markdown is the title of the text.
+  // A single Markdown heading is the document's title, not a bullet.
   const hasOneHeading = free("bullet").filter(({ style }) => style === "#").length === 1;
   accept(
     free("bullet").filter(({ style }) => style !== "#" || !hasOneHeading),
@@ -49,7 +49,7 @@ export function withMarks(lines: readonly Line[]): MarkedLine[] {
   return withoutSecondNumbers(marked);
 }
 
-/** A letter or Roman number must continue a count, or begin one. A single "A." is an initial. */
+/** Keeps the letters and Roman numbers that continue or begin a sequence. A lone "A." is a name's initial. */
 function letters(marks: readonly Candidate[], lines: readonly Line[]): Candidate[] {
   const last = new Map<string, number>();
   return [...new Set(marks.map(({ at }) => at))].flatMap((at) => {
@@ -67,7 +67,7 @@ function letters(marks: readonly Candidate[], lines: readonly Line[]): Candidate
   });
 }
 
-/** Numbers without punctuation count as marks only if they include 1 and 2 and are the majority. */
+/** Keeps the digits that form a list. Those without punctuation must include 1 and 2 and be the majority. */
 function digitsAmong(pointed: readonly Candidate[], bare: readonly Candidate[], lines: number): Candidate[] {
   const has = (marks: readonly Mark[], wanted: number) => marks.some(({ count }) => count === wanted);
   const onlyBare = bare.filter(({ at }) => !pointed.some((one) => one.at === at));
@@ -80,7 +80,7 @@ function digitsAmong(pointed: readonly Candidate[], bare: readonly Candidate[], 
   return marks.filter(({ isCertain }) => counts || isCertain);
 }
 
-/** "Résolution n° 1", "Résolution n° 2": the same words before numbers that count from 1. */
+/** Finds marks that repeat a word before numbers counting from 1: "Résolution n° 1", "Résolution n° 2". */
 function repeatedWords(marks: readonly Candidate[], lines: number): Candidate[] {
   const lists = marks.map((first) => marks.filter(({ style }) => style === first.style));
   const counting = lists.filter(
@@ -91,8 +91,8 @@ function repeatedWords(marks: readonly Candidate[], lines: number): Candidate[] 
 }
 
 /**
- * Numbers in words are all different, and end alike. Before a colon, as in "Roof: repair", only the endings of
- * ordinals tell them from a subject.
+ * Finds numbers written as words: they all differ and have the same ending. Before a colon, only an ordinal's ending
+ * distinguishes them from a topic, as in "Roof: repair".
  */
 function ordinals(marks: readonly Candidate[], lines: number): Candidate[] {
   const endings = [
@@ -159,7 +159,7 @@ function splitCounts(digits: readonly Candidate[], lines: readonly MarkedLine[])
   };
 }
 
-/** "2.1" follows item 2 or begins a count, and "2.2" follows it. "18.00" and "2.5 million" do neither. */
+/** Keeps dotted numbers that form a sequence, such as "2.1", "2.2". Rejects "18.00" and "2.5 million". */
 function dotted(marks: readonly Candidate[], lines: readonly MarkedLine[]): Candidate[] {
   const last = new Map<string, number>();
   return marks.filter(({ number, count, at }) => {
@@ -173,7 +173,7 @@ function dotted(marks: readonly Candidate[], lines: readonly MarkedLine[]): Cand
   });
 }
 
-/** Word puts its own "1." or bullet before a typed "TOP 1:". */
+/** If lines have two marks, keeps the second: Word puts its own "1." or bullet before a typed "TOP 1:". */
 function withoutSecondNumbers(lines: readonly MarkedLine[]): MarkedLine[] {
   const level = lines.find(({ level }) => level === NUMBERED)?.level ?? lines.find(({ mark }) => mark)?.level;
   const items = lines.filter((line) => line.mark && line.level === level);

@@ -1,5 +1,5 @@
-// Reads an agenda whose items have numbers or bullets. A line without one continues the title above it, is one of
-// several sub-items, or is no item.
+// Assigns roles to the lines of an agenda whose items have marks (numbers or bullets). An unmarked line continues the
+// title above it, is a sub-item, or is left out.
 
 import type { MarkedLine } from "./list-marks";
 import { breaksOff, FULL_LINE, isSentence, type Role, startsLower, TAB } from "./pasted-lines";
@@ -14,10 +14,10 @@ interface Surroundings {
   below: MarkedLine | undefined;
   /** The roles of the lines above. */
   roles: readonly Role[];
-  /** How much further it is indented than its main item. */
+  /** How much further the line is indented than its main item, in characters. */
   depth: number;
   isAfterList: boolean;
-  /** Whether a line reaches the margin. */
+  /** Whether a line reaches the right margin, so that it may have been wrapped. */
   isFull(text: string): boolean;
 }
 
@@ -50,7 +50,7 @@ function continuesTitle(around: Surroundings): boolean {
     return true;
   }
   if (roles.at(-1) === "out") {
-    // A title can go on below the number of a page.
+    // A title can continue after a page number.
     return above.text === "" && roles.at(-2) !== "out" && startsLower(text);
   }
   if (line.followsGap) {
@@ -70,7 +70,7 @@ function continuesTitle(around: Surroundings): boolean {
 const hasSibling = ({ line, below }: Surroundings) =>
   !!below && !below.mark && !below.followsGap && below.text !== "" && below.indent === line.indent;
 
-/** Of the lines of a wrapped title, only the last is short. */
+/** Whether the line starts unmarked sub-items. It is no wrapped title: there, only the last line is short. */
 function beginsList(around: Surroundings): boolean {
   const { line, below, depth, isFull } = around;
   return (

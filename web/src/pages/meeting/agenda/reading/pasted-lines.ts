@@ -1,17 +1,17 @@
-// Splits a pasted text into lines, and tells from the shape of a line what it can be.
+// Splits a pasted agenda into lines, and has the tests that classify a line by its shape.
 
 import { withoutEmphasis } from "./line-marks";
 
 const AGENDA =
   "(?:vorläufige |provisional |draft )?(?:agenda|tagesordnung)|traktanden|ordre du jour|orden del día|جدول (?:ال)?أعمال";
-/** The bare word for an agenda. */
+/** Matches a line that only says "Agenda", in any supported language. */
 export const CAPTION = new RegExp(`^[# ]*(?:${AGENDA})\\s*:?$`, "i");
 export const TITLE_LINE = new RegExp(`^(?:${AGENDA})\\s|[\\s:–—-](?:${AGENDA})\\s*:$|[:–—-]\\s*(?:${AGENDA})$`, "i");
 export const PAGE_NUMBER =
   /^(?:\p{L}+\.? \p{Nd}{1,2} \p{L}{2,3} \p{Nd}{1,2}|(?:\p{L}+\.? )?\p{Nd}{1,2} ?\/ ?\p{Nd}{1,2}|[-–] ?\p{Nd}{1,2} ?[-–])$/u;
 /** A line that was wrapped has at least this many characters. */
 export const FULL_LINE = 40;
-/** The indent of a tab. */
+/** The width of a tab, in spaces. */
 export const TAB = 8;
 
 export interface Line {
@@ -21,7 +21,7 @@ export interface Line {
   followsGap: boolean;
 }
 
-/** What a line is in the agenda. */
+/** A line's role. "joined" continues the title above it, and "out" is left out of the agenda. */
 export type Role = "item" | "sub-item" | "joined" | "out";
 
 /** Whether a line breaks off in the middle of a word or sentence. */

@@ -3,7 +3,7 @@
 import { INNER, type MarkedLine } from "./list-marks";
 import { breaksOff, FULL_LINE, isSentence, type Role, startsLower, TITLE_LINE } from "./pasted-lines";
 
-/** The level of the main items. Null if those have no marks, as in "Welcome, Elections, a) Chair, Close". */
+/** The level of the main items' marks (numbers or bullets). Null if only sub-items have marks, or no line has. */
 export function mainLevel(lines: readonly MarkedLine[]): string | null {
   const marked = lines.filter(({ mark }) => mark);
   const [first, last] = [marked[0], marked.at(-1)];
@@ -42,7 +42,7 @@ function unmarkedTitles(lines: readonly MarkedLine[], firstMark: number, lastMar
   });
 }
 
-/** Without a count around them, the numbers of "Motion 1: Roof" and "1. Vorsitzender" are part of the titles. */
+/** For an unnumbered list: keeps the numbers of "Motion 1: Roof" and "1. Vorsitzender" as part of the titles. */
 export function withPlainTitles(lines: readonly MarkedLine[]): MarkedLine[] {
   return lines.map((line, i) => {
     const { mark, text, indent } = line;

@@ -21,11 +21,11 @@ interface Props {
   /** The amendment to reword. */
   amendment?: Amendment;
   label?: string;
-  /** More fields, such as `moverId`. */
+  /** Extra form fields, such as `moverId` (the member who proposes the amendment). */
   children?: ComponentChildren;
 }
 
-/** Opens the form in which an item's text is edited into an amendment. */
+/** A button with a dialog in which the user edits an item's text to propose or reword an amendment. */
 export function AmendmentButton({
   live,
   item,
@@ -93,7 +93,7 @@ interface FieldsProps {
   onOpen(): void;
 }
 
-/** Above the fields, it marks what another person has changed since the form opened. */
+/** The title, text and option fields. If someone changed the text since the form opened, shows the diff above. */
 function WordingFields({ item, start: latest, onOpen }: FieldsProps) {
   const [start] = useState(latest);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only when the form opens

@@ -13,7 +13,7 @@ interface Props {
   vote: FloorVote | null;
 }
 
-/** A subject as the chair and the projector show it: its text, or its result with the adopted text. */
+/** Shows an item or amendment to the chair and on the projector: its text, or its result with the adopted text. */
 export function HallSubject({ meeting, subject, vote }: Props) {
   const { item, amendment } = subject;
   const proposal = vote && proposalOf(meeting, vote);

@@ -29,7 +29,7 @@ export function OutcomeBadge({
   return state === "NO_QUORUM" ? <Badge>{text("few-voters")}</Badge> : <StateBadge state={state} system={system} />;
 }
 
-/** How an item stands on the agenda: its winners, or the state of its vote. */
+/** An item's status in the agenda list: its winners, or the state of its vote. */
 export function ItemOutcome({ item, floor }: { item: Item; floor: Floor | null }) {
   const vote = floor && standingVoteOn(item.id, floor);
   const winners = vote?.phase === "CLOSED" ? winnersOf(item) : [];

@@ -1,4 +1,4 @@
-// Finds the texts and rules to which the ids and hashes of the floor refer.
+// Looks up subjects (items and amendments), their texts and votes by the ids in the meeting's live state (floor).
 
 import type { Schemas } from "../../../../api/types";
 import { formatNumber } from "../../../../i18n/numbers";
@@ -20,7 +20,7 @@ export function numberOf({ items }: Pick<Meeting, "items">, item: Pick<Item, "id
   return item.number ?? formatNumber(items.findIndex(({ id }) => id === item.id) + 1);
 }
 
-/** A vote of the agenda or of the floor. */
+/** The fields that say how a vote ended. Votes from the agenda and from the live state both have them. */
 interface VoteEnding {
   outcome: string | null;
   phase?: VoteState["phase"];
@@ -38,7 +38,7 @@ export function standingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes"
   return own.findLast((vote) => !countsForNothing(vote)) ?? own.at(-1);
 }
 
-/** The latest vote that has taken the place of this one. A second round adds to a first, and replaces none. */
+/** The latest vote that repeats and so replaces this one. A second round does not replace a first round. */
 export function repeatOf(id: string, { votes }: Pick<Item, "votes">): Schemas["MeetingVote"] | undefined {
   const at = votes.findIndex(({ proposalId }) => proposalId === id);
   const isRound = votes[at]?.kind === "SECOND_ROUND";
@@ -85,10 +85,10 @@ function motionOf({ text, voting, votes }: Subject, vote: VoteState | FloorVote)
   return !motion || ("textHash" in vote && vote.textHash !== motion.text.hash) ? null : motion;
 }
 
-/** `voted` counts the members who have voted in person or by proxy. The floor has it only for its current vote. */
+/** `voted` counts the members who voted in person or by proxy. It is known only for the current vote. */
 export type HallProposal = BallotProposal & { voted?: number };
 
-/** All that a ballot needs, from the agenda alone. Null unless the text is the one that the chair has opened. */
+/** Builds a ballot's proposal from the agenda, without a request. Null if the loaded agenda is outdated. */
 export function proposalOf(meeting: Meeting, vote: VoteState | FloorVote): HallProposal | null {
   const subject = subjectOf(meeting, vote.amendmentId ?? vote.itemId);
   const motion = subject && motionOf(subject, vote);
@@ -115,7 +115,7 @@ export function withdrawnAmong(choices: readonly string[], { withdrawn = [] }: I
   return choices.flatMap((name, i) => (withdrawn.includes(name) ? i + 1 : []));
 }
 
-/** Whether a phone must load the meeting again to show this floor. */
+/** Whether the loaded meeting lacks texts that the live state refers to, and must be reloaded. */
 export function lacksTexts(meeting: Meeting, { textVersion, vote }: Floor): boolean {
   return textVersion > meeting.textVersion || (vote !== null && proposalOf(meeting, vote) === null);
 }

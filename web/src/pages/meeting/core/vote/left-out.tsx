@@ -3,7 +3,7 @@ import type { Floor } from "../types";
 
 const text = messages<typeof import("../../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
-/** Says why an open vote has fewer voters than the meeting has people. */
+/** Says why an open vote has fewer voters than attendees: exclusions, lapsed proxies or late arrivals. */
 export function LeftOut({ floor: { vote, attendance } }: { floor: Floor }) {
   if (vote?.phase !== "ACTIVE") {
     return null;

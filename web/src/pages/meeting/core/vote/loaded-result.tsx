@@ -18,7 +18,7 @@ export default function LoadedResult({ id, known }: Props) {
   const proposal = useGet(known ? null : "/api/v1/proposals/{id}", { path: { id } });
   const result = useGet("/api/v1/proposals/{id}/result", { path: { id } });
   const { problem, reload } = proposal.problem ? proposal : result;
-  // The stream can be ahead of the replica that serves results.
+  // The event stream can report the close before the database replica has the result.
   const isEarly = ["result-not-ready", "result-sealed"].includes((problem as Problem | null)?.code ?? "");
   useEffect(() => {
     const timer = problem ? setTimeout(reload, isEarly ? 500 : 3000) : undefined;

@@ -2,7 +2,7 @@ import { language } from "../../../../i18n/language";
 import { loadMessages } from "../../../../i18n/messages";
 import type { Meeting } from "../types";
 
-/** Preloads the code for votes, so that all phones in a hall do not request it in the same second. */
+/** Preloads the voting code, so that the attendees' phones do not all request it when a vote opens. */
 export function preloadCode({ state, items }: Meeting): void {
   if (state === "NOTICED") {
     const hasSecret = items.some(({ voting }) => voting?.rules?.secret);

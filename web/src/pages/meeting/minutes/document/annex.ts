@@ -1,4 +1,4 @@
-// The annex of the minutes: the proof of notice, the rules, what each result takes on trust, and the hashes.
+// The annex of the minutes: proof of notice, voting rules, what a verifier cannot check in each vote, and hashes.
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
 import { type Block, fitted, paragraphs, together } from "../../../minutes/blocks";
@@ -75,7 +75,7 @@ function rules(votes: readonly CountedVote[]): string[] {
   return lines.flatMap(([scope, all]) => fitted([[named(scope, all.join(" "))]]).flat());
 }
 
-/** An item is named alone if all of its votes are meant. */
+/** Names the votes in `having`. Uses only the item's number if all of that item's votes are included. */
 function scopeOf(having: readonly CountedVote[], all: readonly CountedVote[]): string {
   const names = having.map(({ item, number, label }) =>
     all.every((other) => other.item !== item || having.includes(other)) ? number : `${number} (${label})`,
@@ -83,7 +83,7 @@ function scopeOf(having: readonly CountedVote[], all: readonly CountedVote[]): s
   return text("rules.of", { numbers: formatList([...new Set(names)]) });
 }
 
-/** The rows of a single vote's minutes as a list, which needs less space than their table. */
+/** The details of one vote. Same rows as in a standalone vote's minutes, but as a list to save space. */
 function voteDetails({ item, vote, label, isRepeated, decided }: CountedVote, records: MeetingRecords): Block[] {
   const { proposal, result, names } = decided;
   const inWords = (rows: readonly string[][]) =>

@@ -1,4 +1,4 @@
-// Builds the attendance list from the journal: who was present, who was represented by whom, and the totals.
+// Builds the minutes' attendance list from the check-in log: who was present or represented, and the totals.
 import { language } from "../../../../i18n/language";
 import { messages } from "../../../../i18n/messages";
 import { formatNumber } from "../../../../i18n/numbers";
@@ -96,7 +96,7 @@ function describer(records: MeetingRecords): (period: Period) => string {
   };
 }
 
-/** The attendance totals. The numbers of all members come from votes without exclusions, the only source. */
+/** The attendance totals. The member count and total weight are known only from votes without exclusions. */
 function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null, records: MeetingRecords): string {
   const there = people.filter(({ standing }) => standing === "present" || standing === "represented");
   const represented = there.filter(({ standing }) => standing === "represented").length;

@@ -6,12 +6,12 @@ import type { Item } from "../../core/types";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
-/** The two words before a change and the two after it say where it is. They are on its line. */
+/** Up to two words before and after a change, on the same line, are quoted to locate it. */
 const WORDS_BEFORE = /(?:\S+[^\S\n]+){0,2}\S*$/;
 const WORDS_AFTER = /^\S*(?:[^\S\n]+\S+){0,2}/;
-/** Changes with no more than four words between them read as one. */
+/** Changes with at most four words between them are merged. */
 const SHORT_GAP = /^\S*(?:[^\S\n]+\S+){0,4}[^\S\n]*$/;
-/** Keeps the search for those words short. */
+/** Only this many characters around a change are searched for those words. */
 const MAX_CONTEXT = 200;
 
 type Change = [before: string, after: string];

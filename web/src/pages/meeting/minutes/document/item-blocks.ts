@@ -56,7 +56,7 @@ export function itemBlocks(item: Item, records: MeetingRecords): Block[] {
   ];
 }
 
-/** Candidates are named, but their photos and statements are no part of the decision. */
+/** An item's text, options and documents. Candidates' photos and statements are left out. */
 function wording(
   item: Item,
   { body, choices }: Item["text"],
@@ -104,8 +104,8 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
 }
 
 /**
- * Keeps a question on the page of its results. If they are too long for that, the results get the `reminder` of their
- * question, and each stays whole.
+ * Keeps a question and its results on one page. If they are too long, `reminder` is printed as a heading above the
+ * results, and each result is kept on one page.
  */
 function keepWithResults(question: Block[], results: Block[][], reminder: Block[]): Block[] {
   const whole = (blocks: Block[]) => (linesOf(blocks) <= MAX_LINES_TOGETHER ? together(blocks) : blocks);

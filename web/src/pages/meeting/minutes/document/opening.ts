@@ -1,4 +1,4 @@
-// Describes how a meeting was called and opened, and whether it had its quorum, from the records alone.
+// The first part of a meeting's minutes: officers, notices, opening time, and whether the quorum was met.
 import { formatDate } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";

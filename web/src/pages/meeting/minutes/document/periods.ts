@@ -1,7 +1,7 @@
-// Reads the journal of a meeting as the stays and proxies of each member.
+// Turns a meeting's attendance log (journal) into periods: when each member was present, or had given a proxy.
 import { type JournalLine as Line, linesInForce } from "./records";
 
-/** A stay or a proxy. */
+/** The log entries that begin and end a presence or a proxy. `until` is missing if it never ended. */
 export interface Period {
   from: Line;
   until?: Line;
@@ -11,7 +11,7 @@ export const timeOf = ({ heldAt, at }: Line) => heldAt ?? at;
 export const startOf = ({ from }: Period) => Date.parse(timeOf(from));
 export const stopOf = ({ until }: Period) => (until ? Date.parse(timeOf(until)) : Number.POSITIVE_INFINITY);
 
-/** The periods of each member. As in the count, lines take effect when they were held, and checking in ends a proxy. */
+/** The periods by member id. As in the tally, backdated entries apply at `heldAt`, and a check-in ends a proxy. */
 export function periodsOf(journal: readonly Line[]): Map<string, Period[]> {
   const all = new Map<string, Period[]>();
   for (const line of linesInForce(journal).sort((one, other) => startOf({ from: one }) - startOf({ from: other }))) {

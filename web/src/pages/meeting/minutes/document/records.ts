@@ -13,18 +13,19 @@ export type JournalLine = Schemas["FloorJournalLine"];
 export interface MeetingRecords {
   meeting: Meeting;
   record: Schemas["MeetingRecord"];
+  /** The attendance log: check-ins, check-outs and proxies. */
   journal: readonly JournalLine[];
   /** Null for a rehearsal, which sends no notice. */
   delivery: Schemas["NoticeDelivery"] | null;
   codes: Schemas["LetterCodeCounts"];
   /** For a second meeting, the start of the first. */
   firstMeetingAt: string | null;
-  /** The votes that have a result, by proposal. */
+  /** The votes that have a result, by proposal id. */
   votes: ReadonlyMap<string, DecidedVote>;
   nameOf(id: string): string;
-  /** Whether the weights of single members are stated. */
+  /** Whether the minutes list each member's weight. */
   withWeights: boolean;
-  /** True if the reader cannot get the archive, which shows what the results take on trust. */
+  /** True if the reader cannot download the archive, from which the verifier's statements are made. */
   lacksArchive?: boolean;
   context: MinutesContext;
 }
@@ -57,7 +58,7 @@ export const heldAt = (vote: Schemas["MeetingVote"]): string => vote.heldAt ?? v
 export const endOf = ({ state, steps }: Meeting): string | undefined =>
   state === "NOTICED" ? undefined : steps.findLast(({ kind }) => kind === "ENDED")?.at;
 
-/** The noticed start, unless the meeting has decided something or has ended before it. */
+/** When the meeting opened: the announced start, or its first decisive vote or its end if that was earlier. */
 export function openingOf(records: MeetingRecords): string {
   const { startsAt } = records.meeting.details;
   const first = countedVotes(records).find(({ decided }) => isDecisive(decided));
@@ -65,17 +66,17 @@ export function openingOf(records: MeetingRecords): string {
   return Date.parse(earliest) < Date.parse(startsAt) ? earliest : startsAt;
 }
 
-/** "4 March 2027 at 18:00". */
+/** Formats a date and time, such as "4 March 2027 at 18:00". */
 export function formatMoment(at: string, timeZone: string): string {
   return intlFormatter("DateTimeFormat", { dateStyle: "long", timeStyle: "short", timeZone }).format(new Date(at));
 }
 
-/** Formats times by the clock on the day of the opening, and with their date on other days. */
+/** Returns a time formatter. It adds the date only for days other than the meeting's opening day. */
 export function clockOf(records: MeetingRecords): (at: string) => string {
   const { zone } = records.context;
   const day = formatDate(new Date(openingOf(records)), zone);
   return (at) => (formatDate(new Date(at), zone) === day ? formatClock(new Date(at), zone) : formatMoment(at, zone));
 }
 
-/** Joins the sentences that apply. */
+/** Joins sentences with spaces, and skips falsy values. */
 export const sentences = (...all: (string | false | null | undefined)[]): string => all.filter(Boolean).join(" ");

@@ -23,7 +23,7 @@ const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>
 
 type Vote = Schemas["MeetingVote"];
 
-/** A vote that has decided nothing, or that was repeated, is one line. */
+/** The minutes of one vote. A canceled, empty or repeated vote gets only one line. */
 export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingRecords): Block[] {
   const { vote, isRepeated } = labelled;
   const decided = records.votes.get(vote.proposalId);
@@ -59,7 +59,7 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
       sentences(
         turnout(decided, isPlain && vote.excluded.length === 0),
         isMotion && !result.sealed && scoresOf(model),
-        // The chair's own words must not hide the result.
+        // State the result if the chair wrote a custom declaration, which might omit it.
         (own || result.outcome === "NO_QUORUM" || result.outcome === "TIED") && text("result", { headline }),
         !isPlain && why,
       ),
@@ -82,7 +82,7 @@ function procedure({ proposal, result }: DecidedVote, vote: Vote, time: string):
   );
 }
 
-/** The weight that was cast is left out if the numbers after it add up to it. */
+/** The turnout sentence. `isBrief` omits the weight cast, for results whose numbers add up to it. */
 function turnout({ proposal, result: { result } }: DecidedVote, isBrief: boolean): string {
   const present = proposal.meeting?.form === "POSTAL" ? undefined : result.eligible.present;
   const { voters, weight } = present ?? result.eligible;
@@ -111,7 +111,7 @@ function majority({ proposal: { system, rules } }: DecidedVote): string {
   return text(`needed.${comparison}`, { share, base: text(`base.${base}`) });
 }
 
-/** The excluded members, and the proxies that were in force and did not count. */
+/** Names the excluded members, and the proxies that did not count because the holder was excluded or absent. */
 function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, records: MeetingRecords): string {
   const { journal, record, nameOf, withWeights } = records;
   const start = Date.parse(vote.heldAt ?? result.startsAt);

@@ -1,4 +1,4 @@
-// Unsaved edits of the notes. Each records the text that it replaces, so that conflicts are detected.
+// Unsaved edits of the minutes' notes. Each keeps the text that it replaces, to detect concurrent changes.
 import type { Meeting } from "../../core/types";
 
 export interface Edit {
@@ -7,7 +7,7 @@ export interface Edit {
   read: string;
 }
 
-/** By the names that the API gives its fields: `notes`, `items.<id>` and `declarations.<id>`. */
+/** Edits by API field name: `notes`, `items.<id>` and `declarations.<id>`. */
 export type Edits = Record<string, Edit>;
 
 export function storedTexts({ notes, items }: Meeting): Record<string, string> {

@@ -1,4 +1,4 @@
-// The notes of the minutes. Chair and secretary can write at the same time: if both change a text, it shows both.
+// The form for the minutes' notes. If chair and secretary change the same text, it shows both versions.
 import { useState } from "preact/hooks";
 import { TextArea } from "../../../../components/form/field";
 import { Form } from "../../../../components/form/form";

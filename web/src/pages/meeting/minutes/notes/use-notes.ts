@@ -45,7 +45,7 @@ export function useNotes({ meeting, apply }: LiveMeeting): Notes {
       if (!(problem instanceof Problem) || problem.code !== "text-changed") {
         throw problem;
       }
-      // Asking for a later version gets past the caches.
+      // Request a newer version, so that no cache answers with the old one.
       const { data } = await api.get("/api/v1/meetings/{id}", { path, query: { version: meeting.version + 1 } });
       apply(data);
       document.getElementsByName(conflictIn(sent, data) ?? "")[0]?.focus();

@@ -1,4 +1,4 @@
-// What the chair and the secretary do with the minutes: end or resume the meeting, write notes, finish, and add to them.
+// The chair's and secretary's tools for the minutes: end or resume the meeting, write notes, finish, add addenda.
 import type { ComponentChildren } from "preact";
 import { api } from "../../../../api/client";
 import { ActionButton } from "../../../../components/form/action-button";
@@ -19,7 +19,7 @@ import { type Notes, useNotes } from "./use-notes";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
-/** `children` are the downloads, which stand before the step that cannot be undone. */
+/** `children` are the download buttons. They are shown above "Finish", which cannot be undone. */
 export default function Writing({ live, children }: { live: LiveMeeting; children: ComponentChildren }) {
   const notes = useNotes(live);
   const { id, state } = live.meeting;

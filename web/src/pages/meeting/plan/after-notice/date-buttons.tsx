@@ -1,4 +1,4 @@
-// The buttons that move a meeting in time, or call it off.
+// The buttons that postpone a meeting, extend a postal vote, or cancel a meeting.
 
 import { useState } from "preact/hooks";
 import { api } from "../../../../api/client";

@@ -26,7 +26,7 @@ interface Props {
   register: Register | undefined;
 }
 
-/** The differences between two plans, with the old values struck out. */
+/** Lists the differences between two versions of a meeting's plan (details and agenda), with old values struck out. */
 export default function ChangeList({ before, after, facts, scale, register }: Props) {
   const { details, items, isReordered, hasOtherOfficers } = changesOf(before, after);
   const names = (ids: readonly (string | null | undefined)[]) =>
@@ -137,7 +137,7 @@ function Change({ label, children }: { label: string; children: ComponentChildre
   );
 }
 
-/** Shows the lines that only one side has. */
+/** Shows removed lines struck out, and added lines marked as inserted. */
 function Replaced({ before, after }: { before: string[]; after: string[] }) {
   const only = (lines: string[], others: string[]) => lines.filter((line) => line && !others.includes(line)).join(" ");
   const [old, next] = [only(before, after), only(after, before)];

@@ -48,6 +48,6 @@ export function changesOf(before: Plan, after: Plan): PlanChanges {
   };
 }
 
-/** Members get a mail for every change but that of the officers. */
+/** Whether the changes affect the notice, so that members get a mail. A change of officers does not. */
 export const changesNotice = ({ details, items, isReordered }: PlanChanges) =>
   details.length > 0 || items.length > 0 || isReordered;

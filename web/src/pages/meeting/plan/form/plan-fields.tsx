@@ -32,7 +32,7 @@ interface Props {
 
 type TextName = "title" | "convener" | "message" | "startsAt" | "endsAt" | "place" | "joining" | "proxyLimit";
 
-/** The fields of a notice. Once a postal vote is sent, only its wording and return address can change. */
+/** The fields of the meeting form. After a postal vote's notice, only its wording and return address can change. */
 export function PlanFields({ values, sent, register, change }: Props) {
   const facts = useSpaceFacts();
   const bound = (name: TextName) => ({
@@ -74,14 +74,14 @@ export function PlanFields({ values, sent, register, change }: Props) {
     />
   );
   const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
-  // A live meeting's start becomes a postal vote's end, and back. Otherwise postal voting would start late.
+  // Switching to a postal vote moves the entered start into its end, and back. Otherwise voting would start late.
   const chooseForm = (form: PlanValues["form"]) =>
     change({
       form,
       ...((form === "POSTAL") !== isPostal &&
         (isPostal ? { startsAt: values.endsAt, endsAt: "" } : { startsAt: "", endsAt: values.startsAt })),
     });
-  // A notice has fixed its quorum, and keeps it if a correction names none.
+  // After the notice, the default is the quorum that it announced, not the space's.
   const usual = (sent ? sent.details.quorum : effectiveRules(null, facts.settings).quorum) ?? NO_QUORUM;
   return (
     <>

@@ -35,13 +35,13 @@ const ChangeList = lazy(() => import("./change-list"), [], null, "at-once");
 
 interface Props {
   spaceId: string;
-  /** The draft or the notice, if it is on the server. */
+  /** The meeting to edit. Missing for a new one. */
   live?: LiveMeeting;
   /** Called when the input is saved or discarded. */
   onDone(meeting: Meeting): unknown;
 }
 
-/** The one form of a meeting, for its draft and for corrections. The device keeps its input until the server has it. */
+/** The form that creates a meeting, edits its draft, or corrects it. Unsaved input is kept in the browser. */
 export default function PlanForm(props: Props) {
   const { spaceId, live } = props;
   return (

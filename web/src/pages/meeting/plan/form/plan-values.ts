@@ -86,7 +86,7 @@ export function planOf(stored: Plan, facts: SpaceFacts, now = Date.now()): PlanV
   };
 }
 
-/** The input that the device has kept, also from an older release, which had fewer fields. */
+/** Restores a form draft from the browser's storage. Upgrades drafts of older releases, which had fewer fields. */
 export function restoredPlan(initial: PlanValues, kept: Partial<PlanValues>, facts: SpaceFacts): PlanValues {
   const values = { ...initial, ...kept };
   const items = values.agenda.items.map((item, key) => {
@@ -126,7 +126,7 @@ export function planRequest(values: PlanValues, facts: SpaceFacts): Plan {
   const { stored, agenda } = values;
   const edited = detailsOf(values, facts);
   const plan = stored ? keepStored(stored, detailsOf(planOf(stored, facts), facts), edited) : edited;
-  // Without an end of its own, the end follows the start.
+  // If the end is empty and the start has changed, send null, so that the server derives a new end.
   const endsAt = values.endsAt === "" && plan.startsAt !== stored?.startsAt ? null : (plan.endsAt ?? null);
   return { ...plan, endsAt, items: agendaRequest(agenda, facts) };
 }

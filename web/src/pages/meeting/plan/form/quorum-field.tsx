@@ -34,13 +34,13 @@ function quorumOptions(): [Quorum, string][] {
 
 interface Props {
   value: Quorum;
-  /** The quorum that null stands for. */
+  /** The default quorum, which applies if `value` is null. */
   usual: NonNullable<Quorum>;
   scale: WeightScale;
   onChange(quorum: Quorum): void;
 }
 
-/** The quorum of all items: the usual one, or a share or number of those who are present or represented. */
+/** Selects a meeting's quorum: the default, or a share or number of members who are present or represented. */
 export function QuorumField({ value, usual, scale, onChange }: Props) {
   const offered = quorumOptions();
   const what = offered.find(([one]) => isSame(one, usual))?.[1];

@@ -1,4 +1,4 @@
-// Finds the errors in the form of a meeting before the server does, so that each comes with its remedy.
+// Validates the meeting form in the browser, so that each error can say how to fix it.
 
 import type { FieldProblem } from "../../../../api/problem";
 import { messages } from "../../../../i18n/messages";

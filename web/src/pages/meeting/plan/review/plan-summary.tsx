@@ -18,7 +18,7 @@ const writeText = messages<typeof import("../../../../i18n/write.en.json")>("wri
 
 const ItemPreview = lazy(() => import("./item-preview"), [], null, "at-once");
 
-/** A draft meeting as its notice will have it. */
+/** A read-only summary of a draft meeting, with the details and agenda that its notice will announce. */
 export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps) {
   const facts = useSpaceFacts();
   const { form, startsAt, endsAt, place, joining, proxyLimit, paper, quorum, convener, message } = meeting.details;

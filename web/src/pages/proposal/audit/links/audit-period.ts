@@ -1,8 +1,8 @@
-// Orders and dates the contents of an auditor's link, for the auditor and for the admin's preview.
+// Formats the period and sorts the contents of an auditor's link, for the auditor's page and the admin's preview.
 import type { Schemas } from "../../../../api/types";
 import { formatDate } from "../../../../i18n/dates";
 
-/** The first and the last day of a period, whose end is not included. */
+/** The first and last day of a period, formatted. `until` is exclusive. */
 export function daysOf({ from, until }: Schemas["AuditPeriod"], zone: string | null | undefined) {
   const day = (at: number) => formatDate(new Date(at), zone ?? undefined);
   return { first: day(Date.parse(from)), last: day(Date.parse(until) - 1) };

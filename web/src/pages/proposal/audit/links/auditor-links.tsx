@@ -19,7 +19,7 @@ const ROUTE = "/api/v1/spaces/{spaceId}/auditor-links";
 interface Props {
   spaceId: string;
   zone: string | null | undefined;
-  /** A vote or a meeting has one link, and only that is listed. A period or null lists all links. */
+  /** For a vote or meeting, only its one link is listed. For a period or null, all links are. */
   scope: Schemas["AuditScope"] | null;
 }
 

@@ -19,7 +19,7 @@ interface Props {
   onMake(): Promise<void>;
 }
 
-/** Says what a link would reveal, above the button that makes it. */
+/** Previews what an auditor's link would reveal, with the button that creates it. */
 export function LinkPreview({ spaceId, scope, onMake }: Props) {
   const preview = useLoaded(
     async () =>

@@ -17,6 +17,7 @@ interface Props {
   spaceOf(): Promise<string | null>;
 }
 
+/** Saves the verification results on the page as an HTML report. */
 export function ReportButton({ of, title, spaceOf }: Props) {
   const save = async () => {
     const space = await spaceOf();
@@ -38,7 +39,7 @@ export function ReportButton({ of, title, spaceOf }: Props) {
   );
 }
 
-/** The `data-facts` value for a verdict: the file, anchor, key and checkpoint that it was checked against. */
+/** The JSON for a verdict's `data-facts` attribute: the file, source of trust, key and checkpoint that were used. */
 export function reportFacts({ read, anchor }: Verification<Signed>, source?: ArchiveSource): string {
   return JSON.stringify([
     [text("report.file"), source instanceof File ? source.name : null],

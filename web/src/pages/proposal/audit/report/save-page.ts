@@ -15,7 +15,7 @@ export function copyOf(part: Element): Element {
   }
   for (const details of copy.querySelectorAll("details")) {
     details.open = true;
-    // A part that was never opened has only its title.
+    // A section that was never opened has no content yet, only its title.
     if (details.children.length === 1) {
       details.remove();
     }

@@ -14,7 +14,7 @@ const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 interface Props {
   proposal: BallotProposal;
-  /** Left out where the page has said it already. */
+  /** Omit it if the page already shows the weight. */
   weight?: string | undefined;
   signer?: BallotSigner | undefined;
   /** Further items of the list. */

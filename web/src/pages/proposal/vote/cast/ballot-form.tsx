@@ -38,7 +38,7 @@ interface Props {
   onConnect(): void;
   onStored(receipt: Schemas["Receipt"], reason: string | null): void;
   onCancel: (() => void) | null;
-  /** Present in the vote of a token. The wallet shows the ballot, in place of the review. */
+  /** Set in token votes. The wallet then shows the ballot for signing, and there is no review step. */
   signer?: BallotSigner | undefined;
 }
 

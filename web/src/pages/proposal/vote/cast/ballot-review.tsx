@@ -43,7 +43,7 @@ export function BallotReview({
 
 const isAtReview = (): boolean => history.state?.isReview === true;
 
-/** The review has an entry in the browser's history, so that Back returns to the form. */
+/** The state of the review step. It adds a browser history entry, so that Back returns to the form. */
 export function useBallotReview() {
   const [preview, setPreview] = useState<Preview | null>(null);
   useEffect(() => {

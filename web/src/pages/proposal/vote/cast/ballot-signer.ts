@@ -13,9 +13,9 @@ export interface BallotSigner {
   audience: "token";
   /** Whether a token holder is signed in. A secret vote needs that for its credential. */
   isSignedIn: boolean;
-  /** The secret choice for which the wallet has just signed in. A sign-in replaces the form by a new one. */
+  /** The secret choice made before the wallet signed in. The sign-in remounts the form, which would lose it. */
   resumed: Choice | null;
-  /** Returns true once if there is such a choice. */
+  /** Returns true once if there is a `resumed` choice, so that the form continues casting it. */
   takeResumed(): boolean;
   /** Whether the wallet has signed a later ballot than the stored one. The platform could still count it. */
   hasUnconfirmed(): boolean;

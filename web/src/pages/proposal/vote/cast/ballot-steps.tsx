@@ -38,7 +38,7 @@ export function BallotSteps({ proposal, ballot, weight, signer, onStored }: Ball
   const [isChanging, setChanging] = useState(signer?.resumed != null);
   const [unsent, setUnsent] = useState<PendingBallot | null>(() => readPendingBallot(name));
 
-  // `isDoubted`: the stored ballot matches an earlier visit's pending one, but its receipt failed the check.
+  // True if the stored ballot matches an earlier visit's pending one, but its receipt failed the check.
   const [isDoubted, setDoubted] = useState(false);
   const hasArrived = unsent !== null && matchesStoredBallot(unsent, ballot) && !isDoubted;
   useEffect(() => {

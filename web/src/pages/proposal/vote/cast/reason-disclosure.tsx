@@ -5,7 +5,7 @@ import { messages } from "../../../../i18n/messages";
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 const MAX_REASON_LENGTH = 5000;
 
-/** Closed while it is empty, so that the options and the button fit on the screen of a phone. */
+/** The collapsible field for a voter's optional reason. It starts closed if empty, to save space on a phone. */
 export function ReasonDisclosure({ value, onChange }: { value: string; onChange(value: string): void }) {
   const [wasGiven] = useState(value !== "");
   return (

@@ -17,7 +17,7 @@ export interface PendingBallot {
   encrypted?: string;
   /** Present if a wallet has signed it. It then needs no sign-in. */
   signed?: { voter: string; revision: number; signature: string };
-  /** The giver of a proxy, if it is a separate ballot for them. */
+  /** The represented member's id, if a proxy holder casts this ballot separately for them. */
   onBehalfOf?: string;
   /** The account id of the signing wallet. */
   voterId?: string;
@@ -27,7 +27,7 @@ export type CastBallot = Pick<Schemas["MyBallot"], "choice" | "reason" | "receip
 
 type SignedBallot = CastBallot & { voter: string; receiptSignature: string | null; keyFingerprint: string | null };
 
-/** The last ballot of each wallet on this device, the newest first. Without a sign-in, the platform does not show them. */
+/** The last ballot that each wallet signed on this device, newest first. The API returns them only after a sign-in. */
 export function signedBallots(proposalId: string): SignedBallot[] {
   return JSON.parse(deviceStorage.getItem(`signed-ballots/${proposalId}`) ?? "[]");
 }
@@ -109,7 +109,7 @@ export async function isReceiptOf(
   voterId: string | null,
   { choice, encrypted, signed }: PendingBallot,
 ): Promise<boolean> {
-  // The next signature continues from the revision of this receipt.
+  // The revision must match, because the wallet's next signature continues from it.
   if (signed && receipt.revision !== signed.revision) {
     return false;
   }
@@ -120,7 +120,7 @@ export async function isReceiptOf(
   );
 }
 
-/** Whether the ballot may be stored despite the error. 424 counts too, to keep a contract wallet's signatures. */
+/** Whether the ballot may be stored despite the error. 424 is retried too, to keep a contract wallet's signatures. */
 export function isOutcomeUnknown({ isTransient, status }: Problem): boolean {
   return isTransient || status === 424 || status === 500 || status === undefined;
 }

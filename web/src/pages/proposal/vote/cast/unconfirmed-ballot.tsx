@@ -6,6 +6,7 @@ import { messages } from "../../../../i18n/messages";
 const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 interface Props {
+  /** The seconds until the next retry. */
   wait: number;
   isRetrying: boolean;
   problem?: DisplayError;

@@ -23,11 +23,11 @@ interface Encryption {
   check(): Promise<void>;
 }
 
-/** Encrypts the choice of a secret vote. The code and the credential load, and the key is checked, while the voter reads. */
+/** Encrypts the choice of a secret vote. On mount, it loads the code and the credential and checks the election key. */
 export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encryption {
   const { id, title, body, rules, choices, endsAt } = proposal;
   const canCheck = !!rules?.secret && isSignedIn;
-  // A chair may set any end, so closing the vote must not start the check again.
+  // Changing any of these repeats the check. The end is left out if the chair can move it, as closing does.
   const shown = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt, canCheck]);
   const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
   const check = async (isWanted = () => true) => {

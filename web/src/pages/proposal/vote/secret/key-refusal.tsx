@@ -6,7 +6,7 @@ import { EarlierCheckpoint } from "../../audit/discrepancies";
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 const checkText = messages<typeof import("../../../../i18n/check.en.json")>("check");
 
-/** Tells a voter why the device has not encrypted the choice, and what to do. */
+/** Explains that the election key failed its check, so the choice was not encrypted, and what to do. */
 export default function KeyRefusal({ error: { fault } }: { error: KeyRefusedError }) {
   return (
     <Notice tone="danger">

@@ -28,7 +28,7 @@ interface Props {
 
 type Step = "checking" | "code" | (Opening & { keys: TrusteeKeys }) | Error;
 
-/** Checks the vote, shows what it has found, and then offers the trustee's button. */
+/** Lets a trustee (key holder) help decrypt a secret result, after the browser has verified the ballots. */
 export default function OpenResult({ proposal: { id, title, body, choices, rules }, userId, ballots, onSent }: Props) {
   const [step, setStep] = useState<Step>("checking");
   const [percent, setPercent] = useState(0);

@@ -18,7 +18,7 @@ import { useStore } from "../../../../store";
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 const OpenResult = lazy(() => import("./open-result"), ["check"], <Skeleton rows={1} />);
 
-/** A closed secret vote without a result: lists the trustees who have yet to open it, and lets them do so. */
+/** For a closed secret vote: lists the trustees (key holders) who have yet to decrypt the result, and lets them. */
 export default function SecretOpening({ proposal }: { proposal: Schemas["Proposal"] }) {
   const me = useStore(account);
   const { data, reload } = useGet("/api/v1/proposals/{id}/secret", { path: { id: proposal.id } });

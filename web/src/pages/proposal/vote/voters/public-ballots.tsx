@@ -30,7 +30,7 @@ export default function PublicBallots({ proposal, kind }: VoteProps) {
     >
       {({ voterId, address, choice, weight, reason, castAt, castBy }) => {
         const person = <PersonById id={voterId} address={address} />;
-        // The profile behind the name has the exact weight, except that of a secret ballot.
+        // Abbreviate, since the linked profile has the exact weight. For secret ballots it does not, so keep it exact.
         const amount = (
           <span title={formatWeight(weight, proposal)}>
             {formatWeight(weight, { ...proposal, short: kind.ranksBallots && !spec.rules.secret })}

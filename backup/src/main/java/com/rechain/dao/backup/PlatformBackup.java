@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes a backup of the platform, which may be in use. */
+/** Writes a backup of the running platform: schemas, unread Kafka events and uploaded files. */
 final class PlatformBackup {
     static final String FILES = "files/";
 
@@ -110,7 +110,10 @@ final class PlatformBackup {
         return Manifest.of(takenAt, schemas, files.isPresent());
     }
 
-    /** Writes all tables except Flyway's history, which is returned as SQL instead. */
+    /**
+     * Writes all tables but Flyway's history, which is returned as SQL. Adds the schema's unread
+     * Kafka events to its outbox table.
+     */
     private byte[] write(SchemaSnapshot snapshot, UnreadEvents unread, ArchiveWriter archive)
             throws SQLException, IOException {
         for (String table : snapshot.tables()) {
@@ -133,7 +136,7 @@ final class PlatformBackup {
                 return;
             }
             Optional<InputStream> file = from.read(name);
-            // A moderator may have removed it just now.
+            // Absent if a moderator deleted the file after it was listed.
             if (file.isPresent()) {
                 try (InputStream content = file.get()) {
                     archive.writeStored(FILES + name, content::transferTo);

@@ -29,7 +29,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  * be run again after an interruption at any step (ADR 0055).
  */
 final class PlatformRestore implements AutoCloseable {
-    /** This schema is marked first and finished last, so its marker covers the whole restore. */
+    /** Marked as unfinished first and finished last, so its marker covers the whole restore. */
     private static final Schema FIRST = Schema.USERS;
 
     private final Settings settings;
@@ -38,9 +38,6 @@ final class PlatformRestore implements AutoCloseable {
 
     private boolean deleting;
 
-    /**
-     * @param files the storage of uploaded files
-     */
     PlatformRestore(Settings settings, Storage files) {
         this.settings = settings;
         this.files = files;
@@ -105,7 +102,7 @@ final class PlatformRestore implements AutoCloseable {
             schema(name).preflight(plan.schemas().getOrDefault(name, new SchemaRequirements()));
         }
         offsets.checkPermission();
-        // Safe before the restore is certain: Redis holds only data that may be lost.
+        // Harmless even if the restore fails later: Redis holds only data that may be lost.
         settings.redis().clear();
     }
 

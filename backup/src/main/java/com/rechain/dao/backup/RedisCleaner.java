@@ -128,7 +128,9 @@ record RedisCleaner(String mode, String urls, String masterName) {
             return new Server(HostAndPort.from(hostAndPort), url);
         }
 
-        /** Reads the URL itself, because Jedis refuses a password without a colon before it. */
+        /**
+         * Parses the credentials here, because Jedis refuses a password with no colon before it.
+         */
         @SuppressWarnings("deprecation") // its successor ignores the JVM's client certificate
         Jedis connect() {
             String account = Objects.requireNonNullElse(url.getRawUserInfo(), "");

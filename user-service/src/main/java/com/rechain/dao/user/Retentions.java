@@ -16,7 +16,7 @@ class Retentions {
                 Retention.hourly("audit_entry", "recorded_at", audit.kept()),
                 // Kept so that an old link can still report that it is expired or used.
                 Retention.hourly("mail_link", "expires_at", Duration.ofDays(30)),
-                // Outlives any access token that was issued for the program token.
+                // Kept so that the row outlives every access token issued for this API token.
                 Retention.hourly("program_token", "expires_at", Duration.ofDays(7)),
                 Retention.hourly("used_sign_in_attempt", "expires_at", Duration.ZERO),
                 // Kept after expiry, so an instance with a slow clock cannot accept it again.

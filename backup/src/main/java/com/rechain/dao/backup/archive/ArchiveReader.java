@@ -16,7 +16,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a backup as a stream, and checks it in every pass. */
+/** Reads a backup's ZIP file as a stream, and verifies its checksums on every read. */
 public final class ArchiveReader {
     private static final String INCOMPLETE =
             "The backup is not complete: it was cut off or changed. Use another one.";
@@ -34,7 +34,7 @@ public final class ArchiveReader {
         InputStream open() throws IOException;
     }
 
-    /** Receives the entries in their order. */
+    /** Receives each entry of the archive, in order. */
     @FunctionalInterface
     public interface Entries {
         void next(String name, InputStream content) throws IOException;
@@ -77,7 +77,7 @@ public final class ArchiveReader {
         checksums = found;
     }
 
-    /** Passes on an entry, and returns its checksum. */
+    /** Passes an entry to {@code entries}, and returns its checksum. */
     private static byte[] readEntry(String name, InputStream zip, Entries entries)
             throws IOException {
         MessageDigest digest = Checksum.sha256();

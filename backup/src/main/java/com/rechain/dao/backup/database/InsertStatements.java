@@ -29,7 +29,7 @@ public final class InsertStatements implements AutoCloseable {
                         .getBytes(UTF_8);
     }
 
-    /** Writes one value. */
+    /** Writes one column value as an SQL literal. */
     @FunctionalInterface
     public interface Value {
         void writeTo(OutputStream out) throws IOException;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Locks the leases and rows of all outboxes, so that no event is relayed until {@link #close}. The
- * services keep serving requests, and new events stay in the outboxes.
+ * Pauses the sending of events to Kafka until {@link #close}, by locking the leases and rows of all
+ * outbox tables. The services keep serving requests; new events wait in the outboxes.
  */
 public final class OutboxLeases implements AutoCloseable {
     // Waits for a batch that is being sent, which takes at most 15 seconds if Kafka hangs.

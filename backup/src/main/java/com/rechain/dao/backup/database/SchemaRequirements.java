@@ -18,7 +18,7 @@ public final class SchemaRequirements {
     private final Map<String, String> definitions = new LinkedHashMap<>();
     private int longestStatement;
 
-    /** Reads the statements of a table, without running them. */
+    /** Notes a table's definition and longest statement, without running the statements. */
     public void add(String table, InputStream statements) throws IOException {
         // ISO 8859-1 has one character per byte, so a line's length is its size in bytes.
         BufferedReader lines = new BufferedReader(new InputStreamReader(statements, ISO_8859_1));
@@ -35,7 +35,6 @@ public final class SchemaRequirements {
         return definitions;
     }
 
-    /** In bytes. */
     int longestStatement() {
         return longestStatement;
     }

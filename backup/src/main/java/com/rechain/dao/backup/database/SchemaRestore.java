@@ -117,7 +117,7 @@ public final class SchemaRestore implements AutoCloseable {
         return false;
     }
 
-    /** Makes the schema unusable until {@link #finish}. Migrations refuse it, too. */
+    /** Makes the schema unusable for services and migrations until {@link #finish}. */
     public void markUnfinished() throws SQLException {
         execute("CREATE TABLE IF NOT EXISTS %s (id INT PRIMARY KEY)".formatted(MARKER));
         execute("DROP TABLE IF EXISTS " + String.join(", ", HELD_BACK));
@@ -154,8 +154,9 @@ public final class SchemaRestore implements AutoCloseable {
     }
 
     /**
-     * Makes the public log continue under a new origin. The old origin may have signed entries that
-     * the backup lacks, and must never sign different entries at the same positions.
+     * Makes the public log continue under a new origin (the name in its signed checkpoints). The
+     * old origin may have signed entries that the backup lacks, and must never sign different
+     * entries at the same positions.
      */
     public void endLogOrigin() throws SQLException {
         if (tables().contains("log_head")) {
@@ -165,8 +166,8 @@ public final class SchemaRestore implements AutoCloseable {
 
     /**
      * Deletes the keys of secret votes that have ended, so that voting-service cancels them. Such a
-     * vote may have been decrypted since the backup, and a second total would show the lost
-     * ballots.
+     * vote may have been decrypted since the backup; comparing that total with a new one would
+     * reveal the ballots that the backup lacks.
      */
     public void deleteKeysOfEndedVotes() throws SQLException {
         if (tables().contains("secret_election")) {

@@ -44,7 +44,7 @@ public final class SchemaSnapshot implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Connects, so that {@link #begin} takes only a moment. */
+    /** Connects in advance, so that {@link #begin} is fast. Rejects a Vitess server. */
     public static SchemaSnapshot prepare(SchemaAccess access) throws SQLException {
         SchemaSnapshot snapshot = new SchemaSnapshot(access.schema(), access.connect());
         if (snapshot.queryString("SELECT VERSION()").contains("Vitess")) {

@@ -3,7 +3,7 @@ package com.rechain.dao.backup.database;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Tells MySQL and MariaDB apart, because neither reads all table definitions of the other. */
+/** Detects MySQL or MariaDB, because neither reads all table definitions of the other. */
 final class ServerKind {
     private ServerKind() {}
 

@@ -15,7 +15,7 @@ public final class SqlLiterals {
 
     private SqlLiterals() {}
 
-    /** How a column is written. */
+    /** The kind of literal that a column's values are written as. */
     enum Form {
         NUMBER,
         BYTES,

@@ -117,8 +117,8 @@ final class OutboxDump {
     }
 
     /**
-     * The outbox lane of an aggregate. Must match {@code ShardSlot} in the services, because events
-     * stay in order only within a lane.
+     * The outbox lane (one of 16 shards) of an aggregate. Must match {@code ShardSlot} in the
+     * services, because events stay in order only within a lane.
      */
     static int lane(byte[] aggregate) {
         long hash =

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The events in Kafka that at least one service has not applied. {@link #mark} records their
- * offsets while the relays are paused, before the snapshots begin. So the snapshots have applied
- * all events before the marked range, and their outboxes still contain all events after it.
+ * Saves the events in Kafka that at least one service has not applied. {@link #mark} records their
+ * offsets while the outbox relays are paused, before the database snapshots begin. So the snapshots
+ * include the effects of all earlier events, and their outboxes hold all later ones.
  */
 public final class UnreadEvents implements AutoCloseable {
     private final Map<String, Object> settings;
@@ -66,7 +66,7 @@ public final class UnreadEvents implements AutoCloseable {
         });
     }
 
-    /** Writes the marked events of a schema as rows of its outbox. Returns their number. */
+    /** Writes a schema's unread events as rows of its outbox. Returns their number. */
     public long write(Schema sender, OutputStream out) throws IOException {
         Map<TopicPartition, Range> own = new HashMap<>(ranges);
         own.keySet().removeIf(part -> !part.topic().equals(sender.topic().orElse("")));

@@ -15,7 +15,7 @@ import software.amazon.awssdk.utils.Md5Utils;
  * one part is sent at once.
  */
 final class MultipartUpload extends PendingFile {
-    // With S3's limit of 10,000 parts, this allows over 500 GB. R2 requires equal sizes.
+    // 55 MiB: S3's 10,000 parts then hold over 500 GB. Cloudflare R2 needs equal sizes.
     static final int PART_SIZE = 55 << 20;
 
     private final S3Client s3;
@@ -98,7 +98,7 @@ final class MultipartUpload extends PendingFile {
         length = 0;
     }
 
-    /** Does not copy the buffer. */
+    /** Wraps the buffered bytes as a request body, without copying them. */
     private RequestBody content() {
         return RequestBody.fromContentProvider(
                 () -> new ByteArrayInputStream(buffer, 0, length),

@@ -16,9 +16,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     /** The width between the margins of A4, in twentieths of a point. */
     private static final int TEXT_WIDTH = 9_638;
 
-    /**
-     * @param uploads JPEGs by their keys
-     */
+    /** @param uploads the document's uploaded pictures as JPEGs, by file key */
     void write(Map<String, byte[]> uploads, DocxPictures pictures) {
         List<List<String>> rows = block.rowsOrNone();
         String text = block.textOrNone();

@@ -27,9 +27,7 @@ final class DocxFile {
         this.zip = zip;
     }
 
-    /**
-     * @param uploads JPEGs by their keys
-     */
+    /** @param uploads the document's uploaded pictures as JPEGs, by file key */
     static byte[] of(PdfRequest request, Map<String, byte[]> uploads)
             throws IOException, ParserConfigurationException, TransformerException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();

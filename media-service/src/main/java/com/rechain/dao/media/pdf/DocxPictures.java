@@ -21,7 +21,7 @@ final class DocxPictures {
         draw(paragraph, file, new PictureBox(24, 24), description);
     }
 
-    /** An upload is stored once, however often it is drawn. */
+    /** Draws an uploaded picture. Its file is stored once, however often it is drawn. */
     void drawUpload(
             DocxElement paragraph, String key, byte[] jpeg, PictureBox size, String description) {
         String file = "picture-" + key + ".jpeg";

@@ -15,7 +15,7 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
-/** Builds the XHTML of a document. */
+/** Converts a {@link PdfRequest} to the XHTML from which the PDF is rendered. */
 final class PdfMarkup {
     /** The URL of a picture is this scheme, a colon and its key. */
     static final String PICTURE_SCHEME = "picture";

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the pictures of a document: JPEGs from our encoder, which PDFs embed unchanged. */
+/** Loads the pictures for a PDF or DOCX file: stored JPEGs, which are embedded unchanged. */
 @ApplicationScoped
 class PdfPictures {
     private static final int MAX_MEGABYTES = 16;
@@ -26,7 +26,7 @@ class PdfPictures {
         this.contents = contents;
     }
 
-    /** The content of the files, by key. Documents are left out. */
+    /** The JPEGs by file key. Files that are not pictures are skipped. */
     Map<String, byte[]> read(PdfRequest request, List<ReadableFile> files) throws IOException {
         Map<String, byte[]> pictures = new HashMap<>();
         long bytes = 0;

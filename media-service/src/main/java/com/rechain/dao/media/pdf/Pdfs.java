@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.TransformerException;
 
-/** Typesets one size-limited document at a time, so that pictures can still be served. */
+/** Generates PDF and DOCX files, one at a time so that serving pictures is not slowed. */
 @ApplicationScoped
 class Pdfs {
     static final int MAX_TEXTS = 8_000;

@@ -10,7 +10,7 @@ record PictureBox(double width, double height) {
 
     private static final double MILLIMETRES_PER_PIXEL = 25.4 / 96;
 
-    /** Scales a picture to fit this box, never enlarging it. Empty for a document's key. */
+    /** Scales an uploaded picture to fit, never enlarging. Empty if not a picture's key. */
     Optional<PictureBox> fit(String key) {
         return FileKey.parse(key)
                 .map(FileKey::picture)

@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** A column of a table, whose width is relative to the others. */
+/**
+ * A table column.
+ * @param width relative to the other columns
+ * @param hasAmounts whether all cells below the header are numbers
+ */
 record TableColumn(int width, boolean hasAmounts) {
     /** A number, which may have a sign, a currency or a unit. */
     private static final Pattern AMOUNT =

@@ -5,7 +5,7 @@ import static com.rechain.dao.media.pdf.Xhtml.add;
 import java.util.List;
 import org.w3c.dom.Element;
 
-/** Builds the XHTML of a table. */
+/** Builds the XHTML of a table in a generated PDF. */
 final class TableMarkup {
     private final List<TableColumn> columns;
     private final boolean isRightToLeft;

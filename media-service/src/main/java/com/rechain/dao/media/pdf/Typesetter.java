@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import javax.xml.parsers.ParserConfigurationException;
 
-/** Makes a tagged PDF with embedded fonts. */
+/** Renders a {@link PdfRequest} as a tagged (accessible) PDF with embedded fonts. */
 final class Typesetter {
     private static final String FONTS = "/net/sf/jasperreports/fonts/dejavu/";
 
@@ -26,9 +26,7 @@ final class Typesetter {
 
     private Typesetter() {}
 
-    /**
-     * @param pictures JPEGs by their keys
-     */
+    /** @param pictures the document's uploaded pictures as JPEGs, by file key */
     static byte[] pdf(PdfRequest request, Map<String, byte[]> pictures)
             throws IOException, ParserConfigurationException {
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();

@@ -36,7 +36,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes that continue an upload. Only the user who began it can use them. */
+/** The HTTP routes that continue a resumable upload, only for the user who began it. */
 @Path("/api/v1/uploads/{id}")
 @Tag(name = "uploads")
 @Authenticated

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of the table {@code upload}. */
+/** The SQL for the table {@code upload}: resumable uploads, which arrive in parts. */
 final class PartialUploadRows {
     private static final String ADD =
             "INSERT INTO upload (id, account_id, space_id, name, length, created_at) VALUES (?, ?, ?, ?, ?, ?)";

@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the parts of uploads. Each megabyte is stored as soon as it has arrived, so that a lost
- * connection or instance costs little. Any instance can continue.
+ * Collects the parts of resumable uploads. Each megabyte is stored as soon as it has arrived, so
+ * that a lost connection or instance costs little. Any instance can continue.
  */
 @ApplicationScoped
 public class PartialUploads {

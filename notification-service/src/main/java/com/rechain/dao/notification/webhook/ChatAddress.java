@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook;
 
 import java.util.stream.IntStream;
 
-/** Masks the secret part of a chat's webhook URL (its path and query) in API responses. */
+/** Masks the secret part (path and query) of a Discord or Slack webhook URL in API responses. */
 public final class ChatAddress {
     private static final String MASK = "/***";
     private static final int VISIBLE_CHARACTERS = 4;

@@ -70,7 +70,7 @@ public record SpaceWebhookRequest(
         return formatAfter(before).isChat() && !keepsChatUrl(before) ? url : null;
     }
 
-    /** Checks the rules for chats: a new URL must not be masked, and no membership events. */
+    /** Checks a chat webhook: a new URL must not be masked, and membership events are refused. */
     Optional<FieldError> chatError(WebhookView before) {
         boolean isChat = formatAfter(before).isChat();
         if ((isChat || before.format().isChat())

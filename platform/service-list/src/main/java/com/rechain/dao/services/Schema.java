@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The schemas and topics of the services, in the order in which a backup begins its snapshots. A
- * service comes before the services that it calls, so that the backup has all data that its rows
- * refer to.
+ * The database schemas and Kafka topics of the services, in the order in which a backup begins its
+ * snapshots. A service comes before the services that it calls, so that the backup has all data
+ * that its rows refer to.
  */
 public enum Schema {
     NOTIFICATIONS("", "user-events", "proposal-events"),
@@ -28,9 +28,7 @@ public enum Schema {
         return valueOf(name.toUpperCase(Locale.ROOT));
     }
 
-    /**
-     * Its name in backups and in the databases of devstack. Other databases may use another one.
-     */
+    /** The name in backups and in the local development stack; a deployment's may differ. */
     public String schemaName() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,6 +1,6 @@
 /**
- * The one list of services for the tools. It is a module of its own because the image of the backup
- * program has no devstack.
+ * The list of services that the tools share. It is a module of its own because the backup program's
+ * image does not contain the devstack module.
  */
 @NullMarked
 package com.rechain.dao.services;

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import org.jspecify.annotations.Nullable;
 
-/** A meeting in a calendar. It omits the joining details, because guests read calendars too. */
+/** A meeting in a calendar. It omits how to join online, because non-members read calendars too. */
 record CalendarMeeting(CalendarVote entry, @Nullable String place, MeetingForm form) {
 
     static CalendarMeeting of(Meeting meeting) {

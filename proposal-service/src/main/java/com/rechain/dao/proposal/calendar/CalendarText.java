@@ -11,7 +11,6 @@ import java.util.List;
 
 /** Writes votes and meetings as an iCalendar object (RFC 5545). */
 public final class CalendarText {
-    // The maximum length of a line in bytes, without the line break.
     private static final int LONGEST_LINE = 75;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);

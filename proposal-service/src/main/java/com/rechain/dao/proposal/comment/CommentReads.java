@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the comments on proposals from the replica, the oldest first. */
+/** Reads the comments on proposals from the replica, oldest first, and caches first pages. */
 @Startup
 @ApplicationScoped
 public class CommentReads {

@@ -15,7 +15,7 @@ public record CommentRequest(
                         nullable = true,
                         description = "The comment on the same proposal that this one replies to.")
                 @Nullable UUID parentId) {
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public CommentRequest {
         body = RequiredText.clean(body);
     }

@@ -21,8 +21,9 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Stores which files a proposal or a comment refers to, in any of its revisions. The "subject" id
- * is the id of that proposal or comment. Files are identified by the hashes of their keys.
+ * Stores which uploaded files a proposal, comment or meeting refers to, in any revision. The
+ * "subject" id is the id of that proposal or comment. Files are identified by the hashes of their
+ * keys.
  */
 @ApplicationScoped
 public class ReferencedFiles {
@@ -32,8 +33,8 @@ public class ReferencedFiles {
             "INSERT INTO file_reference (proposal_id, subject_id, file_hash) VALUES (?, ?, ?)";
     private static final String FORGET =
             "DELETE FROM file_reference WHERE proposal_id = ? AND subject_id = ?";
-    // Ignores references from other spaces and from drafts. Otherwise people could use them to keep
-    // a hidden comment's file visible.
+    // Selects the files that only this comment uses. References from other spaces and drafts are
+    // ignored, or people could use them to keep a hidden comment's file visible.
     private static final String ONLY_OF =
             """
             SELECT r.file_hash FROM file_reference r
@@ -59,7 +60,7 @@ public class ReferencedFiles {
     private static final String IN_MEETINGS =
             "SELECT DISTINCT file_hash FROM meeting_file WHERE file_hash IN ";
 
-    /** The author id of rehearsal votes. The moderation log must not name these votes. */
+    /** The author id of votes in practice meetings, which the moderation log must not name. */
     private static final UUID REHEARSAL_AUTHOR_ID = new UUID(0, 0);
 
     private final Primary primary;

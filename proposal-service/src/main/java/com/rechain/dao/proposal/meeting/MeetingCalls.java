@@ -65,7 +65,7 @@ public class MeetingCalls {
 
     /**
      * Throws 404 if the caller may not see the meeting. Visibility follows the space, but only
-     * admins see a draft, and only members see a rehearsal.
+     * admins see a draft, and only members see a rehearsal (a practice meeting).
      */
     public void requireVisible(Meeting meeting) {
         if (!seesSpace(meeting.spaceId())

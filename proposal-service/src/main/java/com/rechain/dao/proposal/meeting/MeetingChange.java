@@ -24,7 +24,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A mutable working copy of a meeting, which one use case edits. */
+/**
+ * A mutable working copy of a meeting, which one use case edits. Most changes also append a {@link
+ * MeetingStep} to its history. The "notice" is the formal invitation to the meeting.
+ */
 public final class MeetingChange {
 
     private final Meeting before;
@@ -105,6 +108,7 @@ public final class MeetingChange {
         return details.form() == MeetingForm.POSTAL;
     }
 
+    /** Requires an unfinished meeting that is held in a room or online, not by postal vote. */
     public void requireLive() {
         requireUnfinished();
         Refusals.require(
@@ -202,7 +206,7 @@ public final class MeetingChange {
         notes = next;
     }
 
-    /** Keeps the text version, so clients do not reload: the event stream carries this change. */
+    /** Marks this change as one that alters no text, so clients need not reload the meeting. */
     public void keepTextVersion() {
         onlyVotes = true;
     }

@@ -65,7 +65,7 @@ public class MeetingLifecycle {
         return rows.findOnPrimary(id).orElseThrow(() -> Refusals.noMeeting(id));
     }
 
-    /** Stores a draft. New meetings per day are limited, because members cannot mute notices. */
+    /** Stores a draft. New meetings per day are limited: members cannot turn off their mails. */
     @Transactional
     public Meeting create(Meeting draft) {
         Instant now = clock.instant();
@@ -110,7 +110,7 @@ public class MeetingLifecycle {
     /** The payload of {@code rehearsal.deleted.v1}. */
     record RehearsalDeleted(UUID meetingId) {}
 
-    /** Deletes a rehearsal whose proposals are already deleted, and notifies voting-service. */
+    /** Deletes a practice meeting whose proposals are already deleted; notifies voting-service. */
     @Transactional
     public void deleteRehearsal(Meeting rehearsal) {
         rows.delete(rehearsal.id());

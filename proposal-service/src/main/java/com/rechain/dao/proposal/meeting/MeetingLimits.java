@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Limits the size of a meeting, because every client loads all of it. Members have lower limits
- * than officers, so that they cannot fill the meeting before it begins.
+ * Maximum sizes of a meeting, needed because every client loads all of it. Members have lower
+ * limits than officers, so that they cannot fill the meeting before it begins.
  */
 public final class MeetingLimits {
 
@@ -31,7 +31,7 @@ public final class MeetingLimits {
 
     private MeetingLimits() {}
 
-    /** The size limits: for the notice, for a member's change, and for an officer's change. */
+    /** Limits on amendments and characters: for the initial agenda, members and officers. */
     public enum Room {
         NOTICE(0, 300_000),
         MEMBERS(100, 600_000),

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** SQL for stored meetings, and for the index of the people named in them. */
+/** SQL for meetings, each stored as a JSON document, and for the index of people named in them. */
 @ApplicationScoped
 public class MeetingRows {
 

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between the texts and rules of a meeting and the wording of a proposal. */
+/** Converts between a meeting's motions (a text with voting rules) and a proposal's content. */
 public final class Motions {
 
     private Motions() {}

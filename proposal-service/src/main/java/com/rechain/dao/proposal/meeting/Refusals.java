@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Throws the errors that several meeting use cases share. */
+/** Throws the API errors that several meeting use cases share, and validates their input. */
 public final class Refusals {
 
     private Refusals() {}

@@ -15,8 +15,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Replays a meeting in the {@link MeetingOrder} that the verifiers use, and refuses a next step
- * that they would refuse. One instance checks one step.
+ * Checks that a meeting's next step, such as opening a vote, is allowed after its earlier steps. It
+ * replays them in {@link MeetingOrder}, the state machine that verifiers of the public log use too.
+ * Create one instance for each check.
  */
 public final class StepOrder {
 
@@ -56,7 +57,7 @@ public final class StepOrder {
         refuse(order.minutes());
     }
 
-    /** Replays an item's votes. Postal results count as sealed; voting-service checks that. */
+    /** Replays an item's votes. Postal results count as undecrypted; voting-service checks that. */
     private void replay(MeetingItem item, boolean isPostal) {
         Ending ofResult = isPostal ? Ending.SEALED : Ending.DECIDED;
         item.allVotes()

@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Exports a person's proposals and drafts with all their wordings, first in the export. */
+/** Exports a person's proposals and drafts with all their versions, first in the data export. */
 @Priority(1)
 @ApplicationScoped
 class AuthoredProposals implements PersonalData {
@@ -39,7 +39,7 @@ class AuthoredProposals implements PersonalData {
         this.clock = clock;
     }
 
-    /** One wording of a proposal. */
+    /** One version of a proposal's content. */
     record OwnWording(int revision, Instant editedAt, @JsonRawValue String content) {}
 
     @Override

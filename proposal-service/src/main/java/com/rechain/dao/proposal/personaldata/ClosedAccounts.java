@@ -8,8 +8,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.UUID;
 
 /**
- * Deletes the private data of a closed account: drafts and secret calendar URLs. Mutes are deleted
- * too, because their reasons are about the person. Public content stays, without a name.
+ * Deletes the private data of a closed account: drafts and secret calendar URLs. Comment bans
+ * (mutes) are deleted too, because their reasons are about the person. Public content stays,
+ * without a name.
  */
 @ApplicationScoped
 class ClosedAccounts implements PersonalDataRemoval {

@@ -10,7 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a proposal's {@link MeetingPart} as JSON in the column {@code meeting}. */
+/** Stores which meeting and agenda item a proposal belongs to, as JSON in {@code meeting}. */
 public final class MeetingColumn {
 
     private static final ObjectMapper JSON =

@@ -5,8 +5,7 @@ import jakarta.persistence.Embeddable;
 import java.time.Instant;
 
 /**
- * Records that the end of a vote was moved. The current end is in the proposal's wording.
- *
+ * Records that the end of a vote was moved. The current end is in {@code Wording.endsAt}.
  * @param scheduledEndsAt the end that was published
  * @param decidedAt when the end was last moved
  */

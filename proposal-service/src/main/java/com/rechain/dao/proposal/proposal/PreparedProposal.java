@@ -24,9 +24,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The superclass of {@link Proposal} with everything before the vote: the wording, the signatures,
- * and what is frozen at publishing.
- *
+ * The superclass of {@link Proposal} with everything before the vote: the content ("wording"), the
+ * members' signatures that a space can require, and what is frozen at publishing.
  * <p>All fields are private, because Hibernate only notices changes by the class that declares a
  * field.
  */
@@ -61,6 +60,7 @@ public abstract class PreparedProposal {
     @Column(name = "updated_at")
     private Instant updatedAt;
 
+    /** The sort time in lists: the creation of a draft, and later the freezing of its rules. */
     @Column(name = "listed_at")
     private Instant listedAt;
 
@@ -192,7 +192,6 @@ public abstract class PreparedProposal {
         wording = wording.during(start, end);
     }
 
-    /** Changes the status. */
     void enter(ProposalStatus next) {
         status = next;
     }

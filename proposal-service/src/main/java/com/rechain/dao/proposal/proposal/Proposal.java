@@ -86,7 +86,7 @@ public class Proposal extends PreparedProposal {
     /** The facts about a proposal that never change. */
     public record Identity(UUID id, UUID spaceId, long number, UUID authorId) {
 
-        /** The author id of rehearsal votes. List indexes include the author, to skip them. */
+        /** The author id of votes in practice meetings. List indexes include it, to skip them. */
         public static final UUID REHEARSAL = new UUID(0, 0);
 
         /** Uses a very high number, so that the space's own numbering gets no gap. */
@@ -145,7 +145,7 @@ public class Proposal extends PreparedProposal {
         touch(now);
     }
 
-    /** Records that the result is held until people have checked it. */
+    /** Records that the result is held (not certified) until people have checked it. */
     public void hold(Instant now) {
         require(ProposalStatus.PUBLISHED);
         outcome = ProposalOutcome.HELD;
@@ -289,7 +289,7 @@ public class Proposal extends PreparedProposal {
         return Withdrawals.parse(withdrawn);
     }
 
-    /** Whether it is a vote of a rehearsal. */
+    /** Whether it is a vote of a rehearsal (a practice meeting). */
     public boolean isRehearsed() {
         return authorId().equals(Identity.REHEARSAL);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The tags that cached responses about proposals are invalidated by, here and in shared caches. */
+/** The cache tags that invalidate responses about proposals, in this service and in a CDN. */
 public final class ProposalCacheTags {
     /** Responses about one proposal. */
     public static final String PROPOSAL = "proposal";

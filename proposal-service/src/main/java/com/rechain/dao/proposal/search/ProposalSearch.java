@@ -134,9 +134,9 @@ public class ProposalSearch {
         List<ListRow> rows = ProposalListQuery.read(connection, filter, now);
         Page<ProposalSummary> page =
                 Page.of(rows, filter.limit(), last -> last.cursor().text()).map(ListRow::proposal);
-        // A list filtered by state may get a new row when the state of any proposal changes. So
-        // may a page that ends among the open or upcoming votes. Other lists change only with the
-        // proposals they show.
+        // Compute how long the page stays valid. If it is filtered by state, or ends among the open
+        // or upcoming votes, any proposal's state change can affect it; otherwise only a change of
+        // its own rows.
         boolean omitsCurrent =
                 page.nextCursor() != null && rows.getLast().cursor().sort().isTemporary();
         Instant latest =

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Reads the rules and the newest public wordings of published proposals. They are the same for
+ * Reads the rules and the newest public versions of published proposals. They are the same for
  * everyone, so complete responses are cached.
  */
 @Startup

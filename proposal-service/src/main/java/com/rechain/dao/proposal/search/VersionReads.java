@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the wordings of a proposal from the replica, newest first. The author sees all of them.
- * Others see the published one and later ones.
+ * Reads the versions of a proposal's content from the replica, newest first. The author sees all of
+ * them. Others see the published one and later ones.
  */
 @ApplicationScoped
 public class VersionReads {

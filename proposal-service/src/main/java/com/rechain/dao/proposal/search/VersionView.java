@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** One wording of a proposal, in API responses. */
+/** One version of a proposal's content, in API responses. */
 @Schema(name = "ProposalVersion")
 public record VersionView(
         int revision,

@@ -38,8 +38,9 @@ public final class Addresses {
     private Addresses() {}
 
     /**
-     * Parses an address with an optional chain prefix, as Safe shows it: {@code eth:0x…}. If the
-     * chain's short name is unknown, any prefix is accepted except those of other known chains.
+     * Parses an address with an optional chain prefix, as the Safe wallet shows it: {@code
+     * eth:0x…}. If the chain's short name is unknown, any prefix is accepted except those of other
+     * known chains.
      */
     public static Parsed<Address> parse(String text, long chainId) {
         Matcher prefixed = PREFIXED.matcher(text);

@@ -48,6 +48,7 @@ public final class Chain {
         return config.name();
     }
 
+    /** How long before the start of a vote its balances are read. */
     public long leadSeconds() {
         return config.leadSeconds();
     }

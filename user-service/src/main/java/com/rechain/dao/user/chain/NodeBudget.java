@@ -5,15 +5,14 @@ import com.rechain.dao.tally.chain.node.Nodes;
 import java.time.Duration;
 
 /**
- * An RPC client whose calls count against a share of the operator's daily quota. Each purpose has
- * its own share, so daily scans cannot use up the calls that votes need.
- *
- * @param credits the share, in the units of {@link #creditsFor}
+ * A blockchain RPC client whose calls count against a share of the operator's daily quota. Each
+ * purpose has its own share, so daily scans cannot use up the calls that votes need.
+ * @param credits the remaining share, in the units of {@link #creditsFor}
  */
 public record NodeBudget(Nodes nodes, TokenBucket credits) {
     private static final int PLAIN_CALL = 80;
 
-    /** The reason for calling nodes. */
+    /** The reason for calling nodes, with its percentage of the quota and its timeout. */
     public enum Purpose {
         LOOKUP(10, Duration.ofSeconds(5)),
         DAILY(40, Duration.ofSeconds(30)),

@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports when a user became an operator, and the audit log entries about them. Their own actions
- * as an operator are left out.
+ * Adds to a user's personal data export when they became an operator, and the audit log entries
+ * about them. Their own actions as an operator are left out.
  */
 @ApplicationScoped
 class OperatorData implements PersonalData {

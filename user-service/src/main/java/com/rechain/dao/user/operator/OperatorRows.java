@@ -44,7 +44,7 @@ class OperatorRows {
                         .first(c, OperatorRows::account));
     }
 
-    /** The active accounts that were appointed, or have one of these handles or keys. */
+    /** The active accounts that were appointed, or have one of these handles or email addresses. */
     List<OperatorAccount> list(Collection<String> handles, Collection<String> emailKeys) {
         // Collect the ids with a UNION first, so that each part can use its own index.
         Sql ids = Sql.of("SELECT account_id AS id FROM platform_operator");

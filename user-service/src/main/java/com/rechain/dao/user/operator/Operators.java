@@ -78,7 +78,7 @@ public class Operators implements AccountClosingStep {
         if (rows.appoint(accountId, callerId, clock.instant())) {
             log.add(AuditKind.OPERATOR_APPOINTED, callerId, Subject.user(accountId), null);
         }
-        // The account may have been suspended or closed just now. Then the role must not be stored.
+        // Throwing rolls the appointment back if the account was just suspended or closed.
         return new Appointed(
                 find(accountId).orElseThrow(() -> new ProblemException(NotFound.user())));
     }

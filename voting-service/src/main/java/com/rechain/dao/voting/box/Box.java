@@ -118,7 +118,7 @@ public record Box(
                 .holds();
     }
 
-    /** The key of the counter for a ballot. */
+    /** The key of the tally counter that a ballot with this choice and weight is added to. */
     public String counter(String choice, BigInteger weight) {
         if (rules.isSecret()) {
             return SECRET_COUNTER;
@@ -155,9 +155,7 @@ public record Box(
         return system().decide(tally, choices.size(), rules, eligible);
     }
 
-    /**
-     * @param totals as they were decrypted
-     */
+    /** Decides a secret vote from its decrypted totals. */
     public Decision decideSecret(List<BigInteger> totals, Count cast, Eligibility eligible) {
         return SecretSystem.of(rules).decide(secretVote().sums(totals, cast), rules, eligible);
     }

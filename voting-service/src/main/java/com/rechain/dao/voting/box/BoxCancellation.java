@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Cancels boxes: because their proposal was canceled, or because their vote cannot be held. */
+/** Cancels a ballot box when its proposal is canceled or its vote cannot have a result. */
 public final class BoxCancellation {
     private static final String DROP_ELECTORATE =
             "UPDATE electorate SET state = 'CANCELED' WHERE proposal_id = ? AND state = 'WAITING'";
@@ -44,7 +44,6 @@ public final class BoxCancellation {
 
     /**
      * Cancels a box; returns false if it is already closed or canceled. Needs a transaction.
-     *
      * @param by the account that canceled it; null or the all-zero id for the platform
      */
     public static boolean cancel(Connection connection, UUID proposalId, @Nullable UUID by)

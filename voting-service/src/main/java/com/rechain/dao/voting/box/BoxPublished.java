@@ -3,8 +3,7 @@ package com.rechain.dao.voting.box;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event of a published proposal was applied. Fired inside this process, in its transaction.
- *
+ * An in-process event, fired in the transaction that stores a published proposal's ballot box.
  * @param weightDecimals the decimals of the amounts in the proposal; null if it names none
  */
 public record BoxPublished(Box box, @Nullable Integer weightDecimals) {}

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the box table. */
+/** The SQL of the box table, which has one row (the ballot box) for each vote. */
 public final class BoxRows {
     private static final String INSERT =
             """

@@ -1,15 +1,15 @@
 package com.rechain.dao.voting.box;
 
 /**
- * The state of a box in its row. The phase that voters see also depends on the time: {@link
- * BoxStatus#phaseAt}.
+ * The stored state of a vote's ballot box. The phase that voters see also depends on the time:
+ * {@link BoxStatus#phaseAt}.
  */
 public enum BoxState {
     /** The electorate is not frozen yet. */
     WAITING,
     /** Ballots are accepted within the window. */
     OPEN,
-    /** The vote has ended, and waits for the sheet of its tellers. */
+    /** The vote has ended, and waits for the tellers to enter the paper ballots. */
     AWAITING_PAPER,
     /** Ballots are no longer accepted; they are being recounted. */
     TALLYING,

@@ -5,10 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a box that changes.
- *
+ * The changing part of a vote's ballot box: its state, outcome and voting window.
  * @param delegated whether the electorate has delegated weight, so that a ballot may take weight
- *     from other ballots
+ * from other ballots
  */
 public record BoxStatus(
         UUID proposalId,

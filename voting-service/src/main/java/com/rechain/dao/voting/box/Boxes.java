@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds boxes by proposal. A box is immutable, so a cached copy is never stale. If a proposal's
- * event has not arrived yet, fetches the proposal from proposal-service and stores its box. If that
- * service is down, the proposal is unknown here until the event arrives.
+ * Finds and caches the ballot box of a proposal. A box is immutable, so a cached copy is never
+ * stale. If a proposal's event has not arrived yet, fetches the proposal from proposal-service and
+ * stores its box. If that service is down, the proposal is unknown here until the event arrives.
  */
 @Startup
 @ApplicationScoped

@@ -48,7 +48,7 @@ public class TitleLookup {
         try {
             primary.call(connection -> store(connection, titles));
         } catch (IllegalStateException e) {
-            // The list can be shown without the primary.
+            // Storing is optional: the titles are returned even if the primary is down.
             if (!Unavailability.isCauseOf(e)) {
                 throw e;
             }

@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the withdrawals of candidates. They exist only as records of the log, so none can count
- * without being logged.
+ * Stores the withdrawals of candidates. They exist only as records of the public log, so none can
+ * count without being logged.
  */
 public final class WithdrawalRows {
 

@@ -6,7 +6,7 @@ import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Identifies and authorizes the sender of a ballot, for one kind of vote. */
+/** Authorizes the sender of a ballot and then stores the ballot, for one kind of vote. */
 public interface BallotAuthorization {
     /**
      * Authorizes a ballot and stores it through {@link BallotService}. Never blocks.
@@ -17,7 +17,7 @@ public interface BallotAuthorization {
     CompletionStage<SubmitOutcome> submit(
             Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key);
 
-    /** Whether the voter must check in first. Used by previews; may block. */
+    /** Whether the voter must first check in at the meeting. Used by previews; may block. */
     default boolean isAbsent(SubmittedBallot cast) {
         return false;
     }

@@ -68,7 +68,7 @@ public record BallotRequest(
     private static final String NOT_WELL_FORMED = "The ballot does not have the expected form.";
 
     /**
-     * @throws ProblemException {@code malformed-request} if the body is not valid JSON of this form
+     * Parses a request body; throws {@code malformed-request} if it is not a well-formed ballot.
      */
     static BallotRequest read(byte[] body) {
         return switch (StrictJson.parse(body)) {
@@ -128,7 +128,7 @@ public record BallotRequest(
                 giverId);
     }
 
-    /** The signature, not yet checked; empty if there is none. */
+    /** The wallet signature that was sent, not yet verified; empty if there is none. */
     public Optional<WalletSignature> claimedSignature() {
         return voter == null || revision == null || signature == null
                 ? Optional.empty()

@@ -96,7 +96,10 @@ public class BallotService {
         this.clock = clock;
     }
 
-    /** Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks. */
+    /**
+     * Casts a ballot. If the outcome has a receipt, the ballot is stored durably. Never blocks.
+     * Here and below, {@code key} is the request's idempotency key, if it has one.
+     */
     CompletionStage<SubmitOutcome> submit(
             Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key) {
         return authorizations.of(box.kind()).submit(box, sender, request, key);
@@ -265,8 +268,9 @@ public class BallotService {
     }
 
     /**
-     * The idempotency key is stored under the proxy giver, and its hash names the proxy holder, so
-     * neither can replay the other's request.
+     * Turns a proxy holder's ballot into one for the represented member. The idempotency key is
+     * stored under that member, and its hash names the holder, so neither can replay the other's
+     * request.
      */
     private static SubmittedBallot castFor(UUID giverId, SubmittedBallot own) {
         KeyedRequest keyed = own.request();

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Passes ballots to the writer. If a ballot is refused as not eligible and the vote includes
- * invitees, it tries to admit the voter as an invitee and casts the ballot again.
+ * Passes ballots to the writer. If one is refused as not eligible and invited people may vote, it
+ * adds the voter to the electorate (if they accepted an invitation) and retries.
  */
 @ApplicationScoped
 class InviteeBallotWriter {

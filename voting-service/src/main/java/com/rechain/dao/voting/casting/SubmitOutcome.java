@@ -22,6 +22,6 @@ public sealed interface SubmitOutcome {
     /** Like {@link Refused}, but the gateway also counts it against the sender's IP address. */
     record RefusedSignature(Problem problem) implements SubmitOutcome {}
 
-    /** The writer has decided the ballot. */
+    /** The ballot writer has stored or refused the ballot. */
     record Decided(CastResponse response) implements SubmitOutcome {}
 }

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log: its head from the primary, and tiles from the replica if that has them. */
+/**
+ * Reads the public log, a Merkle tree of all ballots and results: its current state from the
+ * primary, and its tiles (blocks of hashes) from the replica if that has them.
+ */
 @ApplicationScoped
 public class LogReads {
     private final PrimaryFirstReads primaryFirst;

@@ -18,8 +18,8 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
 /**
- * Signs receipts and checkpoints. The keys are derived from a configured secret, so all instances
- * share them, and they are in no database or backup.
+ * Signs ballot receipts and the public log's checkpoints. The keys are derived from a configured
+ * secret, so all instances share them, and they are in no database or backup.
  */
 @Startup
 @ApplicationScoped

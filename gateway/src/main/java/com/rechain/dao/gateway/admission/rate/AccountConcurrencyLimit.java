@@ -27,7 +27,7 @@ final class AccountConcurrencyLimit {
     private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
     private final long factor;
 
-    /** The requests of one account. Changed only inside {@code compute}. */
+    /** One account's running and queued requests. Changed only inside {@code compute}. */
     private static final class Line {
         private final Queue<Runnable> waiting = new ArrayDeque<>(0);
         private volatile int running;
@@ -99,7 +99,7 @@ final class AccountConcurrencyLimit {
         return lines.values().stream().mapToInt(line -> line.length).sum();
     }
 
-    /** Nanoseconds to wait before {@link #leave}, for a request that lasted {@code took}. */
+    /** The pause before {@link #leave}, in nanoseconds; 0 unless the account is flooding. */
     long pauseNanos(UUID account, long took) {
         Line line = lines.get(account);
         return line != null && line.flooding ? Math.min(PAUSE_FACTOR * took, MAX_PAUSE_NANOS) : 0;

@@ -4,8 +4,8 @@ import com.rechain.dao.platform.limit.TokenBucket;
 import java.time.Duration;
 
 /**
- * The token bucket of one caller, and the count of requests not yet reported to the other gateways.
- * Thread-safe.
+ * One caller's rate limit: a token bucket, and the count of requests not yet reported to the other
+ * gateways. Times are from {@link System#nanoTime}. Thread-safe.
  */
 final class Bucket {
     /** Usage is reported to the other gateways after every twentieth of the quota. */

@@ -11,8 +11,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The buckets of all callers. Gateways exchange the usage of busy callers, so that a limit applies
- * across all gateways. Without Redis, it applies per gateway. Thread-safe.
+ * The rate-limit buckets of all callers. Gateways exchange the usage of busy callers through Redis,
+ * so that a limit applies across all gateways. Without Redis, it applies per gateway. Thread-safe.
  */
 public final class Buckets implements Subscriber {
     /** A message has the sender, the kind, the scope, the caller and the number of requests. */
@@ -48,9 +48,7 @@ public final class Buckets implements Subscriber {
                         .build();
     }
 
-    /**
-     * @param caller the id of an account or a token, or a network address
-     */
+    /** @param caller the id of an account or an API token, or an IP network */
     record Key(RequestKind kind, Scope scope, String caller) {}
 
     /**

@@ -44,7 +44,7 @@ final class RefusedSignatures {
         if (refusal == null) {
             call.end()
                     .always(() -> {
-                        // A disconnect counts too, or it would give free signature checks.
+                        // Also count a disconnect, or callers could evade the limit that way.
                         if (call.response().headers().contains(HEADER)
                                 || (isLimited && !call.response().ended())) {
                             count(call, token);

@@ -18,7 +18,7 @@ enum RequestKind {
     /** Exports, and imports of whole lists. */
     FILES,
     WRITES,
-    /** Proposals, meetings, amendments and comments, which make work for several services. */
+    /** Writing proposals, meetings, amendments and comments; involves several services. */
     POSTS,
     BALLOT_CHANGES,
     /** Signed ballots that were refused. Recognized only from the response. */
@@ -41,8 +41,9 @@ enum RequestKind {
     private final String label = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /**
-     * The kind of a request; null if it has no limit, as for cheap guest reads that caches answer
-     * and for the mailed link to a first ballot. Every ballot counts as a change here.
+     * The kind of a request; null if it has no limit: cheap anonymous reads, which caches answer,
+     * and the use of a mailed voting link. First ballots are also BALLOT_CHANGES here; {@link
+     * StoredBallots} exempts them later.
      */
     static @Nullable RequestKind of(HttpMethod method, String uri, Route route, boolean signedIn) {
         if (method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.OPTIONS) {
@@ -97,7 +98,7 @@ enum RequestKind {
         return READ_BY_POST.matcher(path).matches() ? READS : WRITES;
     }
 
-    /** Whether the account's concurrency limit applies; not to slow files or urgent ballots. */
+    /** Whether the account's concurrency limit applies. Files and ballots are exempt. */
     boolean isConcurrencyLimited() {
         return this != FILES && this != BALLOT_CHANGES;
     }

@@ -10,8 +10,9 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Remembers which ballots this gateway has seen stored, and which voters are refused repeatedly.
- * Any ballot that it does not know may be the voter's first. Thread-safe.
+ * Helps the rate limiter to distinguish a first ballot, which has no limit, from a changed one.
+ * Remembers the ballots accepted through this gateway; any other may be the voter's first. Also
+ * counts each voter's refused ballots. Thread-safe.
  */
 final class StoredBallots {
     /** Beyond this number, the least often changed ballots are evicted. */
@@ -34,7 +35,7 @@ final class StoredBallots {
 
     private record Key(UUID voter, String proposal) {}
 
-    /** Whether {@code call} may be a first ballot. If so, also records its outcome later. */
+    /** Whether {@code call} may be a first ballot. If so, records its response status. */
     boolean mayBeFirst(Call call, UUID voter) {
         if (call.request().method() != HttpMethod.PUT) {
             return false;

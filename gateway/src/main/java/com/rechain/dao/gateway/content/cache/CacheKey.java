@@ -1,8 +1,9 @@
 package com.rechain.dao.gateway.content.cache;
 
 /**
- * Identifies a stored response: the path and query as received, and the encodings that the caller
- * accepts. The host is not part of it, because all hosts show the same site.
+ * Identifies a cached response. The host is left out: all hosts show the same site.
+ * @param uri the path and query as received
+ * @param codings the compression formats that the caller accepts, as a bit set
  */
 record CacheKey(String uri, int codings) {
     @Override

@@ -56,7 +56,7 @@ final class CachedResponse implements CacheEntry {
         return content;
     }
 
-    /** The purge count when the response was requested. */
+    /** How many purges (cache invalidations) preceded the request for this response. */
     long purgesBefore() {
         return purgesBefore;
     }

@@ -26,8 +26,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores public responses for about a second and fetches missing ones once for all callers. Shared
- * by all event loops; never blocks.
+ * The gateway's response cache. Stores public responses for about a second and fetches missing ones
+ * once for all callers. A purge invalidates entries by tag. Shared by all event loops; never
+ * blocks.
  */
 public final class MicroCache implements PurgeTarget {
     private static final int MAX_RETRIES = 2;
@@ -94,7 +95,7 @@ public final class MicroCache implements PurgeTarget {
         metrics.recordPurgeAll();
     }
 
-    /** While purges are not received, stale responses are sent only in place of errors. */
+    /** While purge messages may be missed, stale responses only replace errors. */
     @Override
     public void setPurgesReceived(boolean received) {
         purges.setReceived(received);

@@ -9,10 +9,9 @@ import java.util.function.Consumer;
 
 /**
  * A request that waits for a {@link CacheFetch}, with the event loop on which it must continue.
- *
- * @param purgesBefore the purge count when the request arrived; its response must reflect all those
- *     purges
- * @param retries how often the response it waited for was outdated
+ * @param purgesBefore the number of cache invalidations when the request arrived; its response must
+ * reflect all of them
+ * @param retries how often the fetched response was already invalidated and was fetched again
  */
 record WaitingRequest(
         CacheKey key,

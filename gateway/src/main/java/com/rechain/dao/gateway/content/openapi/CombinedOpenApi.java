@@ -73,7 +73,7 @@ public final class CombinedOpenApi {
         return document;
     }
 
-    /** The gateway can refuse a request on any route, so every service's list gets its codes. */
+    /** Adds the gateway's error codes to a service's list: they can occur on any route. */
     private static void addOwnCodes(ArrayNode codes) {
         Set<String> all = new TreeSet<>();
         codes.forEach(code -> all.add(code.asText()));
@@ -111,7 +111,7 @@ public final class CombinedOpenApi {
         }
     }
 
-    /** Maps each reference whose name a different component already uses to a new one. */
+    /** Finds components whose names are already taken; maps old references to new ones. */
     private Map<String, String> conflicts(String service, JsonNode description) {
         Map<String, String> renamings = new LinkedHashMap<>();
         ObjectNode components = (ObjectNode) combined.path("components");

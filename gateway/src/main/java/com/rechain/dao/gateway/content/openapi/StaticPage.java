@@ -32,7 +32,7 @@ final class StaticPage implements LocalPage {
         this.tag = '"' + sha256(content) + '"';
     }
 
-    /** Content for programs. */
+    /** Creates a page for API clients, without a content security policy. */
     static StaticPage data(String type, byte[] content) {
         return new StaticPage(type, content, null);
     }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Adds the profiles of a page's authors to the page. Profiles are cached per user, because every
- * page has a different set of authors.
+ * Adds the user profiles of a page's authors to the page's JSON, so that the app can show their
+ * names. Profiles are cached per user, because each page has different authors.
  */
 final class Names {
     /** The maximum number of ids in one lookup at user-service. */

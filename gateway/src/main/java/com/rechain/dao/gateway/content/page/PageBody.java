@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The JSON of a page: the unchanged bodies of its parts, and a list of missing parts. */
+/** Builds a page's JSON from its parts (service responses), and lists the missing ones. */
 final class PageBody {
     private static final int FRAME_BYTES = 300;
 

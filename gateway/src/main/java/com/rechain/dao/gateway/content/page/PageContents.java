@@ -4,8 +4,9 @@ import io.vertx.core.Future;
 import java.util.Set;
 
 /**
- * Defines which parts make up each page. The space is loaded first where possible, because it shows
- * whether the caller is a member, and only members get the space's cached parts.
+ * Defines which parts (service responses) each page of the web app needs, and loads them. The space
+ * is loaded first where possible, because it shows whether the caller is a member, and only members
+ * get the space's cached parts.
  */
 final class PageContents {
     private static final Set<String> WITHOUT_A_RESULT =

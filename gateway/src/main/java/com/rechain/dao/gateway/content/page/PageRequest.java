@@ -19,7 +19,10 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the parts of one page for one caller. Used on the event loop of its call. */
+/**
+ * Collects the parts (service responses) of one web app page for one caller, from the cache or from
+ * the services. Used on the event loop of its call.
+ */
 final class PageRequest {
     private final Pages pages;
     private final Call call;
@@ -87,8 +90,8 @@ final class PageRequest {
             return Future.succeededFuture(Optional.empty());
         }
         String address = kind.uri(key);
-        // Cached pages need these two parts, so they get top priority: if they were shed, every
-        // later page would fetch them again.
+        // Every page needs these two parts before it can use the cache, so they get top priority:
+        // if they were dropped under load, every later page would fetch them again.
         boolean neededForCaching =
                 kind == PartKind.PEOPLE || (kind == PartKind.OVERVIEW && !isRequired);
         Route usual = pages.routeOf(address);

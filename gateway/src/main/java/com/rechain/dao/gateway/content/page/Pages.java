@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the routes below {@code /api/v1/pages}. Shared by all event loops; never blocks. */
+/**
+ * Serves {@code /api/v1/pages}: combines the service responses that one page of the web app needs
+ * into one JSON response. Shared by all event loops; never blocks.
+ */
 public final class Pages {
     private static final Logger LOG = Logger.getLogger(Pages.class);
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");

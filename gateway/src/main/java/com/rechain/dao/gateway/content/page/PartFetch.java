@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches one part of a page from a service, with the caller's access token. */
+/** Fetches one part of a page (one API response) with the caller's access token. */
 final class PartFetch implements ResponseHandler, ServiceResponse.BodyCollector {
     static final String FRESHNESS = "Freshness-Token";
 

@@ -9,7 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The kinds of part that pages are made of, each with the API route it comes from. */
+/** The API responses ("parts") that the gateway combines into pages, with their URLs. */
 enum PartKind {
     VOTES("votes", "/api/v1/users/me/vote-overview", ""),
     MEETINGS("meetings", "/api/v1/meetings?mine=true", ""),

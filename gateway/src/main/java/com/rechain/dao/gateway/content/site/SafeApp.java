@@ -5,7 +5,10 @@ import com.rechain.dao.gateway.request.http.LocalPage;
 import io.vertx.core.http.HttpHeaders;
 import java.util.Map;
 
-/** Lets Safe's web app at {@code origin} read the manifest, and show the web app in a frame. */
+/**
+ * Lets the web app run inside the Safe multisig wallet: Safe's site at {@code origin} may read the
+ * manifest and show the app in a frame.
+ */
 public record SafeApp(String origin) {
     /** Safe appends this path to the URL of the page that it opens. */
     static final String MANIFEST = "/manifest.json";

@@ -20,7 +20,7 @@ final class WebFile implements LocalPage {
             HttpHeaders.createOptimized("Cross-Origin-Opener-Policy");
 
     /**
-     * Keeps text by members from running as a script or imitating the page. {@code blob:} allows
+     * Keeps user-written text from running as a script or imitating the page. {@code blob:} allows
      * previews of pictures not yet uploaded. The edge proxy has the same policy.
      */
     private static final String POLICY =

@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One try of a request at one instance. Counts towards the instance's limit until released. */
+/**
+ * One try at sending a request to one service instance. Counts towards the instance's concurrency
+ * limit until it is released.
+ */
 final class Attempt {
     private final Exchange exchange;
     private final Instance instance;
@@ -63,6 +66,7 @@ final class Attempt {
         forwarder.clients.of(exchange.traffic()).request(options).onComplete(this::connected);
     }
 
+    /** Whether time is up, a retry elsewhere is due, or an upload has stalled. */
     boolean isLate(long now) {
         return exchange.remaining() == 0
                 || now - slowAt >= 0 && exchange.hasAlternative()
@@ -216,6 +220,7 @@ final class Attempt {
         }
     }
 
+    /** Records the attempt's result once; returns false if it already has one. */
     private boolean settle(AttemptResult result) {
         if (settled) {
             return false;

@@ -3,7 +3,7 @@ package com.rechain.dao.gateway.proxy.forward;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * Knows whether a stream of server-sent events is between two events. Chunks can begin and end
+ * Tracks whether a stream of server-sent events is between two events. Chunks can begin and end
  * anywhere.
  */
 final class EventBoundary {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The event streams that are open on one event loop. */
+/** The server-sent event streams that are open on one event loop. */
 final class EventStreams {
     private static final long MIN_RETRY_MILLIS = 500;
     private static final long MAX_RETRY_MILLIS = 5_000;

@@ -139,7 +139,7 @@ final class Exchange {
         handler.writeHeaders(forwarder.headers, call, to, remaining());
     }
 
-    /** Whether a slow attempt is worth giving up, because another one would follow. */
+    /** Whether a slow attempt could be cancelled and retried at another instance. */
     boolean hasAlternative() {
         return call.isRepeatable() && mayRetry() && upstream.canRetry(tried, traffic, priority);
     }

@@ -22,7 +22,7 @@ public interface ResponseHandler {
         return call.request().uri();
     }
 
-    /** Writes the request headers into {@code to}; the service has {@code remaining} ms left. */
+    /** Writes the request headers into {@code to}, including the service's deadline. */
     void writeHeaders(RequestHeaders headers, Call call, MultiMap to, long remaining);
 
     /** An instance has responded. The body is paused until it is consumed. */

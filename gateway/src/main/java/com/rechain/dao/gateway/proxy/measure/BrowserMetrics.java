@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds browser reports to the metrics. Unknown names become {@code other}, so that callers cannot
- * create labels.
+ * Adds the browsers' timing and error reports to the metrics. Unknown names become {@code other},
+ * so that callers cannot create labels.
  */
 final class BrowserMetrics {
     private static final String OTHER = "other";

@@ -5,9 +5,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The report of a browser, as {@code contracts/openapi/gateway.yaml} describes it. The constructors
- * throw an {@link IllegalArgumentException} with a message for the caller if a value is missing or
- * out of its range.
+ * The timings and script errors that a browser reports; see {@code contracts/openapi/gateway.yaml}.
+ * The constructors throw an {@link IllegalArgumentException} with a message for the caller if a
+ * value is missing or out of its range.
  */
 record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> errors) {
     private static final int MAX_VIEWS = 50;

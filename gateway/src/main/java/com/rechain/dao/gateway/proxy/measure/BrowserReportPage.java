@@ -23,8 +23,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code POST /api/v1/browser-measurements}: adds the report of a browser to the metrics. Stores
- * nothing, and does not read who the caller is.
+ * {@code POST /api/v1/browser-measurements}: adds a browser's timings and script errors to the
+ * metrics. Stores nothing, and does not identify the caller.
  */
 public final class BrowserReportPage implements LocalPage {
     public static final String PATH = "/api/v1/browser-measurements";

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Limits how many reports one IP address can send in a minute. People in one office share an
- * address, but losing some of their reports does no harm. Thread-safe.
+ * Limits how many browser measurement reports one IP address can send in a minute. People in one
+ * office share an address, but losing some of their reports does no harm. Thread-safe.
  */
 final class ReportLimit {
     static final int PER_MINUTE = 60;

@@ -3,9 +3,9 @@ package com.rechain.dao.gateway.proxy.upstream;
 import java.time.Duration;
 
 /**
- * Ejects an instance after several failures in a row. Each ejection lasts twice as long as the
- * last, up to a maximum. Only real requests count, and one successful response resets everything.
- * Thread-safe.
+ * Takes an instance out of load balancing after several failures in a row. Each ejection lasts
+ * twice as long as the last, up to a maximum. Readiness checks do not count as failures, and one
+ * successful response resets everything. Thread-safe.
  */
 final class Ejection {
     private final int threshold;

@@ -62,7 +62,7 @@ public class Upstreams {
         specs.forEach(this::resolve);
     }
 
-    /** Whether any instances are configured by name. */
+    /** Whether any instances are configured by a DNS name that must be resolved. */
     public boolean usesNames() {
         return specs.values().stream().flatMap(List::stream).anyMatch(InstanceSpec::byName);
     }

@@ -19,7 +19,8 @@ import io.vertx.core.net.impl.ConnectionBase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and what the gateway knows about it. Used only on the event loop that received it.
+ * One incoming HTTP request with its response, trace and connection state. Used only on the event
+ * loop that received it.
  */
 public final class Call {
     private static final CharSequence IDEMPOTENCY_KEY =
@@ -228,8 +229,7 @@ public final class Call {
                         || DroppedHeaders.namedByConnection(request.headers()).contains("close"));
     }
 
-    // Vert.x cannot mark a request as the last one of its connection, so the mark is on the
-    // channel.
+    // The Netty channel, which holds the per-connection flags that Vert.x has no place for.
     static Channel channel(HttpServerRequest request) {
         return ((ConnectionBase) request.connection()).channel();
     }

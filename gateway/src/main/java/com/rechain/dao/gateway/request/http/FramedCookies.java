@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Lets people sign in while the web app runs as a Safe App. Browsers drop SameSite=Strict cookies
- * in another site's frame, so this rewrites them as partitioned cookies, which exist only within
- * that site.
+ * Lets people sign in while the web app runs in a frame of the Safe wallet's site. Browsers drop
+ * SameSite=Strict cookies there, so this rewrites them as partitioned cookies, which exist only
+ * within that site.
  */
 final class FramedCookies {
     /**

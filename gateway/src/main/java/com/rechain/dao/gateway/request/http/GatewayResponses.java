@@ -10,7 +10,7 @@ import io.vertx.core.http.HttpServerResponse;
 
 /** Sends the responses that the gateway creates itself. */
 public final class GatewayResponses {
-    /** How long the rest of a refused body is read, so that the caller can read the response. */
+    /** How long the rest of a refused body is drained, so that the response is not lost. */
     private static final long LINGER_MILLIS = 1_000;
 
     private static final long NO_ERROR = 0;

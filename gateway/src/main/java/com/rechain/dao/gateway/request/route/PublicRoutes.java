@@ -32,8 +32,9 @@ public final class PublicRoutes {
     private PublicRoutes() {}
 
     /**
-     * The table of all routes. If several match, the most specific one wins. A route with its own
-     * service level objective has its own line, because metrics are recorded per line.
+     * The table of all routes; if several match, the most specific one wins. An {@code unshared}
+     * route bypasses the response cache. A route with its own service level objective has its own
+     * line, because metrics are recorded per line.
      */
     public static RouteTable table() {
         return RouteTable.of(
@@ -122,7 +123,7 @@ public final class PublicRoutes {
                         readOnly("/api/v1/vote-summaries", VOTING),
                         readOnly("/api/v1/voters/*/ballots", VOTING).with(Priority.EXPORT),
                         readOnly("/log/*", VOTING),
-                        // A device needs these two before it encrypts a ballot.
+                        // A voter's device reads these two before it encrypts a ballot.
                         readOnly("/log/proof/*/*", VOTING),
                         readOnly("/log/tile/**", VOTING),
                         readOnly("/log/tile/entries/**", VOTING).with(Priority.EXPORT),

@@ -22,9 +22,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * Shows and purges the micro-cache on the management port, with the same routes as the services:
- * {@code GET /q/caches} and {@code POST /q/caches/answers/purge}. With {@code ?tag=…} only
- * responses with one of the tags are purged. Both need the internal secret.
+ * Shows and purges the gateway's response cache on the management port, with the same routes as the
+ * services: {@code GET /q/caches} and {@code POST /q/caches/answers/purge}. With {@code ?tag=…}
+ * only responses with one of the tags are purged. Both need the internal secret.
  */
 @ApplicationScoped
 public class CacheOperations {

@@ -66,8 +66,8 @@ final class FrontVerticle extends AbstractVerticle {
         }
         connection.closeHandler(_ -> gateway.connections().release());
         HttpServerConnection wire = (HttpServerConnection) connection;
-        // Skips the handler that Vert.x puts first: it looks for WebSockets and sends responses
-        // that have not passed our checks.
+        // Replaces Vert.x's first handler, which looks for WebSockets and would send responses that
+        // have not passed our checks.
         wire.handler(requests);
         ChannelPipeline pipeline = wire.channel().pipeline();
         // HTTP/2 needs no timeout for headers: the decoder limits their frames, and the idle

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** The HTTP route that returns the URLs of files. */
+/** The HTTP route that returns the download URLs ("addresses") of uploaded files. */
 @Path("/api/v1/uploads/addresses")
 @Tag(name = "uploads")
 @Authenticated

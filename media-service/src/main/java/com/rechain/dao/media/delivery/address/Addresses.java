@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the URLs of the files that a user may read. */
+/** Builds the download URLs of the files that a user may read; private ones are signed. */
 @ApplicationScoped
 public class Addresses {
     private final ReadableFiles files;

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP route for documents, and for everything in private spaces. */
+/** The HTTP route that downloads documents, and any file of a private space. */
 @Path("/files/{name}")
 @Tag(name = "uploads")
 @RunOnVirtualThread

@@ -73,7 +73,7 @@ class ServedFiles {
                         request);
     }
 
-    /** Content never changes under its name, so the name is a strong entity tag. */
+    /** Starts a response. The name is its ETag, because a name's content never changes. */
     private static ResponseBuilder response(String name, String caching) {
         return Response.ok()
                 .header(HttpHeaders.CACHE_CONTROL, caching)

@@ -78,7 +78,7 @@ public final class FileCheck {
         if (PdfFile.hasHeader(file) && !(isText && namedText.isPresent())) {
             return checkContentAndName(FileType.PDF, file, name);
         }
-        // SVG, HTML and scripts are text too; only the extension reveals them.
+        // Checks the extension, because SVG, HTML and scripts are text too.
         return isText && checkName(namedText.orElse(FileType.TXT), name) instanceof Accepted text
                 ? text
                 : Refused.NOT_SUPPORTED;

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Compares the names of received files with their types. */
+/** Checks an uploaded file's extension against its detected type, and cleans its name. */
 final class FileExtensionCheck {
     private static final int MAX_CHARACTERS = 120;
 

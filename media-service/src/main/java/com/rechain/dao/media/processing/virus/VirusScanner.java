@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sends files to clamd with {@code INSTREAM}: length-prefixed blocks, then an empty block. */
+/**
+ * Scans uploaded files with ClamAV's daemon, if one is configured. Uses its {@code INSTREAM}
+ * command: length-prefixed blocks, then an empty block.
+ */
 @ApplicationScoped
 public class VirusScanner {
     private static final byte[] COMMAND = "zINSTREAM\0".getBytes(UTF_8);

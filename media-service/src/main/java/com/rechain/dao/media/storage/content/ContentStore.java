@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public class ContentStore {
     private static final String FOLDER = "files/";
 
-    /** The name for documents of every type, so that older instances and backups find them. */
+    /** Documents of every type use this name, so that older releases and backups find them. */
     private static final String DOCUMENT = "/document.pdf";
 
     private final FileStore store;

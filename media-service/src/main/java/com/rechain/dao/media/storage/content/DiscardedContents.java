@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A queue of content to delete from the storage: of removed files and ended uploads. */
+/** A queue of deletions from the file storage: removed files and parts of ended uploads. */
 @ApplicationScoped
 public class DiscardedContents {
     private static final Duration LEASE = Duration.ofMinutes(5);

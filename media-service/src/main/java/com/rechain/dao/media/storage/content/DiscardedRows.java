@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of the table {@code discarded_content}. */
+/** The SQL for {@code discarded_content}, the queue of content to delete from storage. */
 final class DiscardedRows {
     // Adding an entry that is being processed makes it due again.
     private static final String ADD =

@@ -93,7 +93,7 @@ public class FileCatalogue {
 
     private boolean keep(Connection connection, String hash, UUID senderId) throws SQLException {
         Instant checkAt = nextCheck();
-        // An unused file is deleted at its second check.
+        // Protects it for two usage checks, which is when an unused file is deleted.
         Instant sharedUntil = checkAt.plus(config.unused().pause());
         return FileRows.keep(connection, hash, senderId, checkAt, sharedUntil);
     }
@@ -154,8 +154,9 @@ public class FileCatalogue {
     }
 
     /**
-     * Deletes a user's profile pictures and removes the user's id from their other files, whose
-     * usage is checked at once unless they are shared. Must be called in a transaction.
+     * Deletes a user's profile pictures and removes the user's id from their other files. Those are
+     * checked for use at once, unless another user has uploaded them too. Must be called in a
+     * transaction.
      */
     public void forget(UUID personId) {
         primary.call(connection -> {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The rows of the table {@code file}. */
+/** The SQL for the table {@code file}: the metadata of uploaded files. */
 final class FileRows {
     private static final String SELECT =
             """
@@ -135,7 +135,7 @@ final class FileRows {
                 .list(connection, FileRows::read);
     }
 
-    /** Removes a user's id from their files; unshared ones become due at {@code now}. */
+    /** Removes a user's id from their files, and schedules the check for unused ones. */
     static int forget(Connection connection, UUID personId, Instant now) throws SQLException {
         return Sql.of(FORGET).with(now, now, now, now, personId).update(connection);
     }

@@ -82,7 +82,7 @@ public class Quotas {
         return exceeded;
     }
 
-    /** Locks a space's usage row, the first lock of an add or delete; returns the bytes used. */
+    /** Locks a space's usage row and returns its bytes. Take this lock before any other. */
     long lock(Connection connection, UUID spaceId) throws SQLException {
         Sql.of(ADD_SPACE).with(spaceId).update(connection);
         return number(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId).add(LOCK));

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the files that can be served: those that are neither removed nor withheld, plus a space's
- * logo and cover even if withheld. Reads the replica and falls back to the primary for missing
- * keys, because a page shows a picture as soon as it is uploaded.
+ * Finds the files that can be served: those that moderators have neither removed nor hidden
+ * (withheld), plus a space's logo and cover even if hidden. Reads the replica and falls back to the
+ * primary for missing keys, because a page shows a picture as soon as it is uploaded.
  */
 @ApplicationScoped
 public class ReadableFiles {

@@ -117,7 +117,7 @@ public class SpaceAccess {
                             space.isClosed(),
                             space.logo(),
                             space.cover()),
-                    // Not the current time, which would make a concurrent change look older.
+                    // Not now(), or a concurrent change would look older and be ignored.
                     Objects.requireNonNullElse(space.updatedAt(), Instant.EPOCH));
         }
         return found;

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Stores each part as a file named after its offset and length, so no locking is needed.
- * Overlapping parts do no harm, because they come from the same upload.
+ * Stores the parts of resumable uploads, each as a file named after its offset and length, so no
+ * locking is needed. Overlapping parts do no harm, because they come from the same file.
  */
 public final class StoredParts implements UploadParts {
     private static final Pattern NAME = Pattern.compile(".*/([0-9]{1,18})-([0-9]{1,18})");

@@ -37,7 +37,7 @@ public class CleaningScheduler {
         repeat("delete content that is not needed", discarded::deleteDue);
     }
 
-    /** Drains one task. Its failure is logged, so that the other tasks still run. */
+    /** Repeats a task until it has no work left. Logs a failure, so that the others run. */
     private void repeat(String task, IntSupplier step) {
         try {
             work.drain(() -> step.getAsInt() > 0);

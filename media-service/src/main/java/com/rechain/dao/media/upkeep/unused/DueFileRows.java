@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL for the usage checks on the table {@code file}. */
+/** The SQL on the table {@code file} for the periodic search for unused files. */
 final class DueFileRows {
     private static final String DUE =
             """

@@ -26,7 +26,7 @@ public class UploadSlots {
                 .register(metrics);
     }
 
-    /** Runs {@code reception}, or responds with 503 if all slots are taken. */
+    /** Runs the upload, or responds with 503 if all slots are taken. */
     public Response run(Supplier<Response> reception) {
         if (!free.tryAcquire()) {
             receiver.closeAfterAnswer();

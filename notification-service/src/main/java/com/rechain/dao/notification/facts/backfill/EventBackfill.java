@@ -16,8 +16,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs before an event is applied: checks whether it happened after the installation, and imports
- * its space and proposal if they are missing.
+ * Runs before an event is applied. Checks that the event happened after this service was installed,
+ * and imports its space and proposal if they are missing.
  */
 @ApplicationScoped
 public class EventBackfill {

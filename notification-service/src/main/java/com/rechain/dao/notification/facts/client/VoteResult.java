@@ -46,9 +46,7 @@ public record VoteResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Present(String voters) {}
 
-    /**
-     * The majority: {@code measured} of {@code whole} is compared with the fraction of the rule.
-     */
+    /** The majority check: {@code measured / whole} is compared with the required fraction. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Approval(
             String base, String measured, String whole, String numerator, String denominator) {}

@@ -85,7 +85,7 @@ public interface VotingServiceApi {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record TurnoutResponse(long voters, String totalWeight, long ballots, String castWeight) {}
 
-    /** A certified result, the rule that decided it, and the scales of its numbers. */
+    /** A certified result, the rule that decided it, and how to display its weights and scores. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record ResultResponse(
             String decidedBy,

@@ -28,8 +28,8 @@ public final class ReminderTime {
     }
 
     /**
-     * The earliest reminder time. Readers of the daily summary are reminded a whole day before the
-     * end, or the vote could be over before their next summary.
+     * The earliest reminder time. Users who get a daily summary are reminded a whole day before the
+     * end, because the vote could otherwise be over before their next summary.
      */
     static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
         Instant regular = of(startedAt, endsAt, announcedAt);

@@ -34,7 +34,7 @@ public enum VoteKind {
         return messages.contains(message);
     }
 
-    /** The prefix of the phrases that replace those under {@code news.} in mails. */
+    /** The key prefix of this kind's mail texts, which override the default {@code news.} texts. */
     public String phrasePrefix() {
         return phrasePrefix;
     }

@@ -5,7 +5,7 @@ import com.rechain.dao.notification.facts.kind.VoteKind;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Pages the people to notify about a vote. Throws if a service does not respond. */
+/** Lists the people to notify about a vote, page by page. Throws if a service is down. */
 public interface Audience {
     boolean appliesTo(VoteKind kind);
 

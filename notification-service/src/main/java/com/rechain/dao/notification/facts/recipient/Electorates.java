@@ -24,8 +24,8 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ordinary audience: the voters of a vote, page by page. It throws if a service does not
- * respond; the announcement is then continued later.
+ * The default {@link Audience}: lists a vote's eligible voters, page by page. Throws if a service
+ * does not respond; the announcement then resumes later.
  */
 @ApplicationScoped
 @Priority(-1)
@@ -43,7 +43,7 @@ public class Electorates implements Audience {
         return true;
     }
 
-    /** The voters without a ballot of their own. */
+    /** The voters who have not voted themselves, even if a delegate voted for them. */
     public RecipientPage withoutBallot(
             UUID proposalId, UUID spaceId, @Nullable UUID after, int limit) {
         return recipients(spaceId, votes.missingVoters(proposalId, true, after, limit));

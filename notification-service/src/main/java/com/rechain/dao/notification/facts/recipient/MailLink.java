@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.userservice.MailInvitee;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The link of a mail, as user-service knows it when the mail is sent. */
+/** The current state of a mail's one-time link (such as an invitation), from user-service. */
 public sealed interface MailLink {
     /**
      * The link can still be used.

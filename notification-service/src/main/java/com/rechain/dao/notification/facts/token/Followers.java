@@ -50,7 +50,7 @@ class Followers implements Audience {
         return missing(proposal, after, limit);
     }
 
-    /** Only the last page can be empty. */
+    /** Skips pages in which all followers have voted, so only the last page can be empty. */
     @Override
     public RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit) {
         UUID next = after;

@@ -27,8 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Applies the invitee's mail preferences to an invitation, whether it names an account or an
- * address. If the mail is not wanted, the inviter sees that.
+ * Applies the invitee's mail preferences to an invitation, whether it goes to an account or to a
+ * mail address. If the invitee has unsubscribed, that is reported to the inviter.
  */
 @ApplicationScoped
 public class InvitationCheck {

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Decides whether an invitee gets a mail about a vote. The news must still be true, the invitation
- * must be open, and the invitee must have turned off neither invitations nor this kind of mail.
+ * Decides whether an invitee gets a mail about a vote. A request to vote needs an open vote, the
+ * invitation must be open, and the invitee must not have unsubscribed.
  */
 @ApplicationScoped
 public class InviteeMailCheck {
@@ -117,7 +117,7 @@ public class InviteeMailCheck {
                 : Optional.empty();
     }
 
-    /** An operator's own front end gets the plain link of the invitation. */
+    /** With a custom front end ({@code proposalPath} is set), uses the plain invitation link. */
     private String path(MailLink.Open link, UUID proposalId) {
 
         return config.proposalPath().isPresent()

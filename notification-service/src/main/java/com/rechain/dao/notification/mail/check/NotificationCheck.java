@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Filters the notifications of a mail: only those that are still true and wanted are sent. */
+/** Removes a mail's notifications that are outdated, repeated or turned off by the recipient. */
 @ApplicationScoped
 public class NotificationCheck {
     private final InvitationMailReports reports;

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a notification is still true, and whether its recipient may still see it. */
+/**
+ * Decides, just before a mail is sent, whether a notification is still valid and whether its
+ * recipient (the "reader") may still see it.
+ */
 final class NotificationRules {
     private final Notification notification;
     private final NotificationEvent news;

@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The current facts about the notifications in a batch of mails. Each lookup runs when the first
- * mail needs it, and throws if a service does not respond.
- *
- * @param missingVoters by proposal, the eligible readers who have not voted
+ * The current data needed to check whether a mail batch's notifications are still valid. Each
+ * lookup runs when the first mail needs it, and throws if a service does not respond.
+ * @param standings each account's relation to a space: member, invited, banned and so on
+ * @param missingVoters by proposal, the eligible recipients who have not voted
  * @param endedActions the proposals whose actions cannot be started again
  */
 public record PresentFacts(

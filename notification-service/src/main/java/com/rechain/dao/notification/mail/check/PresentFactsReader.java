@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Prepares the lookups of {@link PresentFacts}, each for a whole batch of mails. */
+/** Builds {@link PresentFacts}: the lazy lookups that check a batch of mails before sending. */
 @ApplicationScoped
 public class PresentFactsReader {
     private final PeopleApi users;
@@ -113,7 +113,7 @@ public class PresentFactsReader {
                                     news.kind() == kind
                                             && !news.isWithdrawal()
                                             && proposalId.equals(news.proposalId()));
-            // Represented members are notified of the opening too: they can overrule the delegate.
+            // The opening is also sent to members whose delegate has voted: they can overrule it.
             boolean withRepresented = kind == NotificationKind.VOTE_OPENED;
             missing.addAll(
                     BulkCalls.of(

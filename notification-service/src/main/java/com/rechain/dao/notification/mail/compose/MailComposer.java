@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Composes a queued mail of any kind, if it is still true and wanted. */
+/** Composes a queued mail of any kind, unless it is outdated or no longer wanted. */
 @ApplicationScoped
 public class MailComposer {
     private final MailFactsReader facts;

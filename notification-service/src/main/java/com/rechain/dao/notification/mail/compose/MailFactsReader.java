@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@link MailFacts} from this service's tables and from the other services. */
+/** Loads the data that notification mails show, from local tables and the other services. */
 @ApplicationScoped
 class MailFactsReader {
     private final Notifications notifications;

@@ -76,7 +76,7 @@ class NotificationMailComposer {
                         unsubscribe.url(subscription)));
     }
 
-    /** Votes come first, and then results. */
+    /** The sort order in a summary: requests to vote, then results, then the rest. */
     private static int rank(NotificationKind kind) {
         if (kind.asksToVote()) {
             return 0;

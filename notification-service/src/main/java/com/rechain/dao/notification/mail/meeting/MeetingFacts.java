@@ -11,13 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data shown in a batch of mails about one meeting.
- *
  * @param timeZone the space's time zone; if it has none, the first one set by an officer
  * @param calendar the meeting as an iCalendar object; null if these mails have none
  * @param results by proposal; filled only for the results mail
  * @param ballots by the member in whose name they were cast; only for the results mail
- * @param holders the proxy holders named in the ballots, and the other parties of proxies
- * @param wordings by item; empty unless these mails have the agenda
+ * @param holders the contacts of the proxy holders and proxy givers whom the mails name
+ * @param wordings each agenda item's plain text; empty unless these mails have the agenda
  */
 public record MeetingFacts(
         Meeting meeting,

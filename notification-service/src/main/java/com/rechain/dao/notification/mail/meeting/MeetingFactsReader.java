@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Loads {@link MeetingFacts}. Throws if a service does not respond; the mails are retried. */
+/** Loads the data that meeting mails show. Throws if a service is down; mails are retried. */
 @ApplicationScoped
 public class MeetingFactsReader {
     private final MeetingsApi meetings;

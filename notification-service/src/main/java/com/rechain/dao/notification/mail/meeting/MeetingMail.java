@@ -11,10 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queued mail about a meeting. Its mail address, link and text are looked up at send time.
- *
  * @param recipientId an account id, or an invitation id if {@code invited} is true
- * @param at when it was queued, or when the link or the code was used
- * @param otherId the other party of a proxy; null in mails that are not about a proxy
+ * @param at when it was queued; for LINK_USED and CODE_USED, when that use happened
+ * @param otherId the proxy holder or giver whom the mail names; null unless it is about a proxy
  */
 public record MeetingMail(
         MeetingMailKind kind,

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Queues the mails about a meeting, and records whether its notice was delivered. */
+/** Queues the mails about a meeting, and records whether its notice (invitation) was delivered. */
 @ApplicationScoped
 public class MeetingMails implements MailOutcomeListener {
     /** The kind of these mails in the queue. */

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The proof of notice: how many people the mail reached, and which ones it did not. */
+/** The delivery of a meeting's invitation: how many people it reached by mail, and who not. */
 @Schema(name = "NoticeDelivery")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record NoticeDeliveryView(

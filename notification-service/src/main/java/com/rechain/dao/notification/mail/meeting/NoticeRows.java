@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** SQL for the delivery state of each person's meeting notice (the proof of notice). */
+/** SQL that tracks, for each recipient, whether a meeting's notice (invitation) was delivered. */
 public final class NoticeRows {
     private static final String ADD =
             "INSERT IGNORE INTO meeting_notice (meeting_id, recipient_id, state, changed_at) VALUES ";
@@ -77,7 +77,7 @@ public final class NoticeRows {
                 .orElseThrow();
     }
 
-    /** Filters one or more ids to those that were in the register at the time of the notice. */
+    /** Filters one or more ids to the members and invitees at the time of the notice. */
     public static List<UUID> among(Connection connection, UUID meetingId, List<UUID> ids)
             throws SQLException {
         return Sql.of(AMONG)

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A mail that this instance has leased for sending. Others skip it until the lease ends.
- *
- * @param kind {@link #NOTIFICATIONS}, {@link #LINK_BALLOT}, or the kind of a mail that user-service
- *     requested
+ * @param kind {@link #NOTIFICATIONS}, {@link #LINK_BALLOT}, a meeting or invitee mail, or the kind
+ * of a mail that user-service requested
  * @param address null if it goes to the account's confirmed mail address
  * @param tries the number of attempts, including this one
+ * @param giveUpAt the earliest time at which a failing mail is given up
  * @param expiresAt when its link expires; null if it has none
- * @param claimedUntil identifies the lease. If another lease has replaced it, the result is ignored
+ * @param claimedUntil the end of the lease. A send result is ignored if this has changed
  * @param causedPause whether an earlier attempt paused the queue
  * @param delayReported whether a delay by a paused queue was reported to the inviter
  */

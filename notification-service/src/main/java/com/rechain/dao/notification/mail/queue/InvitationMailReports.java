@@ -33,7 +33,7 @@ public class InvitationMailReports {
     static final int DELAYED_AFTER_TRIES = 3;
 
     private static final String ADD = "INSERT IGNORE INTO invitation_mail_report (state, link_id) ";
-    // An invitation is a separate mail if sent to a mail address, or else a notification.
+    // Selects the invitation links of mails: a link is in the mail row or in its notifications.
     private static final List<String> LINKS_OF_MAILS =
             List.of(
                     "SELECT ?, link_id FROM mail WHERE kind = 'ACCEPT_INVITATION' AND link_id IS NOT NULL AND id IN ",

@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues mails about a vote for invitees who have not joined. Each mail stores only the
- * invitation's id; the mail address and link are looked up when it is composed.
+ * Queues mails about a vote for people who are invited to a space but have not joined. Each mail
+ * stores only the invitation's id; the mail address and link are looked up when it is composed.
  */
 @ApplicationScoped
 public class InviteeMails {

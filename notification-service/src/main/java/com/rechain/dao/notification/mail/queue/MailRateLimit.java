@@ -12,7 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/** Enforces the queue's rate limit and pause. All instances share them in one database row. */
+/**
+ * Enforces the mail queue's rate limit, and pauses the queue while the SMTP server accepts no mail.
+ * During a pause, only one test mail (the probe) is sent at a time. All instances share this state
+ * in one database row.
+ */
 @ApplicationScoped
 class MailRateLimit {
     private static final Logger LOG = Logger.getLogger(MailRateLimit.class);
@@ -34,10 +38,9 @@ class MailRateLimit {
     }
 
     /**
-     * The effect of some results on the queue.
-     *
+     * The effect of some send results on the queue.
      * @param tried the results to store
-     * @param failures see {@link SendingState}; 0 unless these results began or prolonged a pause
+     * @param failures the consecutive failures; 0 unless these results began or prolonged a pause
      */
     record Verdict(List<AttemptedMail> tried, int failures) {}
 

@@ -8,9 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rate limit and the pause that all instances share. During a pause they send one mail at a
- * time, the probe, until the server accepts one.
- *
+ * The mail queue's rate limit and pause state, which all instances share. During a pause they send
+ * one mail at a time, the probe, until the SMTP server accepts one.
  * @param nextAt no mail is claimed before this moment
  * @param failures the number of consecutive failures; 0 if the queue is not paused
  * @param probe the mail that is being tried during a pause
@@ -43,7 +42,7 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
         return new SendingState(start(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
     }
 
-    /** The state after a probe was claimed. After a crash, the next waits for the lease to end. */
+    /** The state after a probe was claimed. If its sender crashes, the next waits out the lease. */
     SendingState probing(ClaimedMail mail) {
         return new SendingState(mail.claimedUntil(), failures, mail.id());
     }

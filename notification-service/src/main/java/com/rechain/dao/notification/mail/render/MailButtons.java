@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Makes the button of a mail: its text, and the page of the web app that it leads to. */
+/** Builds the button of a mail: its text, and the URL of the web app's page that it opens. */
 @ApplicationScoped
 public class MailButtons {
     private final Phrases phrases;
@@ -84,6 +84,7 @@ public class MailButtons {
         return news.kind().asksToVote() || news.kind() == NotificationKind.RESULT;
     }
 
+    /** Personal links need our web app, so a custom front end turns them off. */
     public boolean offersPersonalLinks() {
         return ownProposalPath.isEmpty();
     }

@@ -17,13 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data that a batch of notification mails shows, read once for all of them.
- *
  * @param notifications by mail id
- * @param people the readers, and the people whom the news names
+ * @param people the recipients, and the people whom the notifications name
  * @param timeZones the time zone of each space
- * @param links the links with which readers can answer, by id
+ * @param links the invitation links, by id
  * @param results looks up the result of a proposal
- * @param ballotPaths looks up the personal links to a proposal, by reader
+ * @param ballotPaths looks up the URL paths of a proposal's personal ballot links, by recipient
  */
 public record MailFacts(
         Map<UUID, List<Notification>> notifications,

@@ -40,7 +40,7 @@ public class MailItems {
         NotificationEvent news = notification.news();
         Language language = Language.of(reader.locale());
         Optional<Link> personal = buttons.personal(notification, language, facts);
-        // A plain link requires a sign-in, which a member with a shared mail address lacks.
+        // Members who share a mail address cannot sign in, so they get no plain link.
         return write(
                 notification,
                 reader,
@@ -50,7 +50,7 @@ public class MailItems {
                 personal.isPresent() && news.kind().asksToVote());
     }
 
-    /** {@code canVote} says whether anyone with the button's link can vote as the reader. */
+    /** Builds the text; if {@code canVote}, it warns that the link can vote as the reader. */
     public Item write(
             Notification notification,
             Contact reader,

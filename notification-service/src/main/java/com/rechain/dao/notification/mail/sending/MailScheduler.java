@@ -82,7 +82,10 @@ public class MailScheduler {
         }
     }
 
-    /** Claims due mails. Returns none during shutdown, or if the database is down. */
+    /**
+     * Claims due mails; if there are none, first turns due notifications into mails. Returns none
+     * during shutdown, or if the database is down.
+     */
     private List<ClaimedMail> claim(int limit) {
         try {
             pace.awaitReplica();

@@ -149,7 +149,7 @@ class AccessTokens {
                                 body.path("error_description").asText("")));
     }
 
-    /** The errors are those of RFC 6749, 5.2. */
+    /** A hint for the operator about an OAuth error code (RFC 6749, 5.2). */
     private static String remedy(int status, String error) {
         return switch (error) {
             case "invalid_client", "unauthorized_client" ->
@@ -173,7 +173,7 @@ class AccessTokens {
         }
     }
 
-    /** A secret that was read from a file often ends with a line break. */
+    /** Strips the secret, because one that was read from a file often ends with a line break. */
     private String clientSecret() {
         return config.clientSecret().orElse("").strip();
     }

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes the fields {@code From} and {@code Subject}, so that all mail programs show them as they
- * were written.
+ * Encodes the {@code From} and {@code Subject} headers, so that mail clients show non-ASCII and
+ * special characters correctly.
  */
 final class FromHeader {
     private static final Pattern NAMED = Pattern.compile("\\s*\"?(.*?)\"?\\s*<([^<>]+)>\\s*");

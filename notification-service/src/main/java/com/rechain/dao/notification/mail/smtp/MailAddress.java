@@ -10,7 +10,7 @@ record MailAddress(String localPart, String domain) {
     private static final Pattern FORM =
             Pattern.compile("([^\\s\\p{Cntrl}<>@]+)@([^\\s\\p{Cntrl}<>@]+)");
 
-    // Not java.net.IDN, which turns ß into ss and so names another domain.
+    // ICU is used because java.net.IDN turns ß into ss, which is a different domain.
     private static final IDNA PUNYCODE = IDNA.getUTS46Instance(IDNA.NONTRANSITIONAL_TO_ASCII);
 
     /** Empty if the text is not an address. */

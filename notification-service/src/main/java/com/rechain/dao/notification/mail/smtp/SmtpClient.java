@@ -54,7 +54,8 @@ class SmtpClient implements AutoCloseable {
                 .isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }
-        // Confirm a refusal: a sending limit may have ended between it and the test recipient.
+        // Retry once before a permanent refusal: the real cause may be a sending limit that ended
+        // just before the server accepted the known good test recipient.
         if (failure.filter(one -> one.result() instanceof SendResult.Refused).isPresent()) {
             failure = sendOver(newConnection(), mail, listener);
         }

@@ -29,7 +29,7 @@ public class UnsubscribedAddresses {
         primary.call(connection -> Sql.of(ADD).with(mailboxId).update(connection));
     }
 
-    /** Filters one or more addresses to the unsubscribed ones. */
+    /** Filters one or more mailbox ids (hashes of mail addresses) to the unsubscribed ones. */
     public List<UUID> among(List<UUID> mailboxIds) {
         return primary.call(connection ->
                 Sql.of(FIND)

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Describes a result's turnout and majority. A weight's unit is never put into the plural. */
+/** Builds the turnout and majority sentences of a result mail. Units are never pluralized. */
 record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, Language language) {
     private static final int MAX_SHARE_DECIMALS = 8;
 

@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The text of a mail about one result, in one language. */
+/** Builds the text that describes a vote's result in a mail or chat message, in one language. */
 public final class ResultText {
     private static final int MAX_NAMES_IN_TITLE = 3;
     private static final int MAX_NAMES_IN_LEAD = 7;

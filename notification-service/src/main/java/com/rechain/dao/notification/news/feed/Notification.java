@@ -8,10 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link NotificationEvent} as it is stored for one recipient.
- *
- * @param shownAt when the app began to show it; null if it does not
- * @param mailId the mail that it is in; null if it is in none
- * @param knownSpaceName the name under which the reader last saw the space; null for members
+ * @param shownAt when the app began to show it; null if it is not shown in the app
+ * @param mailId the mail that contains it; null if there is none
+ * @param knownSpaceName the space's name when a non-member last saw it; null for members
  */
 public record Notification(
         UUID id,
@@ -27,7 +26,6 @@ public record Notification(
         return knownSpaceName != null || present == null ? knownSpaceName : present.name();
     }
 
-    /** This notification as another kind of news. */
     public Notification as(NotificationKind kind) {
         return new Notification(
                 id, accountId, news.as(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);

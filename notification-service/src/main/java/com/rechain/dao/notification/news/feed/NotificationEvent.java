@@ -7,12 +7,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that happened and becomes a notification for each recipient.
- *
+ * Something that happened and becomes a notification for each recipient. Elsewhere called "news".
  * @param subjectId identifies what happened. A person gets one notification per kind and subject
  * @param actorId the person who did it; null if it was not a person
  * @param reason what the actor wrote about it; for a withdrawal, the name of the candidate
- * @param linkId the link with which the recipient can respond. It appears in mails only
+ * @param linkId the link with which the recipient accepts an invitation; in mails only
  */
 public record NotificationEvent(
         NotificationKind kind,
@@ -54,12 +53,10 @@ public record NotificationEvent(
         return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
     }
 
-    /** This event as another kind of news. */
     public NotificationEvent as(NotificationKind other) {
         return with(copy -> copy.kind = other);
     }
 
-    /** This event under another subject. */
     public NotificationEvent about(UUID subject) {
         return with(copy -> copy.subjectId = subject);
     }

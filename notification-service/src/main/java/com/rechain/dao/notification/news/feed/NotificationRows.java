@@ -59,7 +59,7 @@ final class NotificationRows {
             "UPDATE notification SET shown_at = ? WHERE shown_at = ? AND account_id IN ";
     private static final String MAIL_WAITING =
             "UPDATE notification SET mail_at = ? WHERE mail_at = ? AND account_id IN ";
-    // A null time leaves an existing one unchanged, because comparisons with null never hold.
+    // Moves each time earlier only. A null parameter keeps a time that is already set.
     private static final String ADVANCE =
             """
             UPDATE notification SET shown_at = IF(shown_at IS NULL OR shown_at > ?, ?, shown_at),
@@ -103,7 +103,7 @@ final class NotificationRows {
         return insert.update(connection);
     }
 
-    /** Moves a stored notification to the times of {@code row}, where those are earlier. */
+    /** Reschedules a stored notification to the times of {@code row}, where those are earlier. */
     static int advance(Connection connection, NewRow row, NotificationKind kind, UUID subjectId)
             throws SQLException {
         return Sql.of(ADVANCE)

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.feed;
 
-/** The case of a notification, for the kinds that have several. */
+/** What exactly happened, for each {@code NotificationKind} that has several cases. */
 public enum Variant {
     // RESULT: the outcomes of votes, named as in the events.
     SUCCEEDED,
@@ -13,11 +13,11 @@ public enum Variant {
     // RESULT and MODERATION: the proposal was canceled. A veto can also be an outcome.
     CANCELED,
 
-    // DELEGATION
+    // DELEGATION: a member has delegated weight to the recipient, or taken it back.
     GIVEN,
     TAKEN_BACK,
 
-    // MODERATION
+    // MODERATION: acts on the recipient's membership, request to join or comment; or a report.
     REMOVED,
     BANNED,
     REFUSED,
@@ -27,10 +27,10 @@ public enum Variant {
     COMMENT_REPORTED,
     MUTED,
     UNMUTED,
-    // MEMBERSHIP_CHANGED
+    // MEMBERSHIP_CHANGED: the recipient's weight or role has changed.
     WEIGHT,
     ROLE,
-    // TRUSTEE
+    // TRUSTEE: the recipient must begin or continue the key ceremony, or decrypt a result.
     BEGIN,
     CONTINUE,
     OPEN,

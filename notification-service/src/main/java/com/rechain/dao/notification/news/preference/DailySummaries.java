@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Stores who has notifications waiting for a daily summary, and when it is due. */
+/**
+ * Stores who has notifications waiting for a daily summary, and when it is due. A new row is
+ * "unplanned": its {@code due_at} is when the wait began, until the real time is computed.
+ */
 @ApplicationScoped
 public class DailySummaries {
     private static final String ADD =

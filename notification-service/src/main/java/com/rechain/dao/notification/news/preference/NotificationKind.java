@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.preference;
 
-/** The topic of a notification. Preferences are set for each kind. */
+/** The topic of a notification, with its default mail timing. "I" is the recipient. */
 public enum NotificationKind {
     /** Someone invites me to a space. */
     INVITED(Timing.AT_ONCE),

@@ -34,8 +34,7 @@ final class PreferenceRows {
     record Owned(UUID accountId, Preference preference) {}
 
     /**
-     * The values that all preferences of a person share.
-     *
+     * A person's row in {@code preference_set}: the values that all their preferences share.
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
      */
@@ -85,7 +84,7 @@ final class PreferenceRows {
                 .list(connection, PreferenceRows::owned);
     }
 
-    /** Replaces the preferences of a person, whose set must be locked. */
+    /** Replaces the preferences of a person. The caller must {@link #lock} them first. */
     static void replace(
             Connection connection,
             UUID accountId,

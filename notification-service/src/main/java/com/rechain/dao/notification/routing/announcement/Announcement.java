@@ -8,11 +8,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A notification event for many recipients, leased by one instance.
- *
- * @param handles the people whom a comment mentions; empty for other news
- * @param toldUntil the id of the last person notified so far; null before the first page
- * @param leasedUntil identifies the lease. If another lease has replaced it, nothing is stored
+ * A queued notification for many recipients, delivered page by page by the instance that leases it.
+ * @param handles the user names that a comment mentions; empty for other kinds
+ * @param toldUntil the paging cursor: the id of the last person notified; null at first
+ * @param leasedUntil the end of the lease. Progress is stored only if this is unchanged
  */
 record Announcement(
         UUID id,

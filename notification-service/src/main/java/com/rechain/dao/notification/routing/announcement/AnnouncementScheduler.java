@@ -6,7 +6,7 @@ import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.function.BooleanSupplier;
 
-/** Looks for due reminders and announcements, in every instance. */
+/** Delivers due reminders and announcements (notifications for many people), in every instance. */
 @ApplicationScoped
 public class AnnouncementScheduler {
 

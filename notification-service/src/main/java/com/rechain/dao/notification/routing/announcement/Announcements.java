@@ -28,7 +28,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stores announcements until all their recipients are notified. */
+/**
+ * Queues announcements (notifications for many people, such as the start of a vote), leases them to
+ * an instance, and notifies their recipients page by page.
+ */
 @ApplicationScoped
 public class Announcements {
     private static final String ADD =

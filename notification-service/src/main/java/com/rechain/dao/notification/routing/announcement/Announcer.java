@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Notifies the recipients of one announcement, page by page. Before each page it checks that the
- * announcement still applies, because a vote can be canceled meanwhile.
+ * Delivers announcements (notifications for many people), page by page. Before each page it checks
+ * that the announcement still applies, because a vote can be canceled meanwhile.
  */
 @ApplicationScoped
 public class Announcer {
@@ -126,7 +126,7 @@ public class Announcer {
         };
     }
 
-    /** A planned reminder that runs early goes only to people who get a daily summary. */
+    /** The next voters to remind. Before the regular time, only those who get a daily summary. */
     private RecipientPage toRemind(Announcement announcement, KnownProposal proposal) {
         RecipientPage page =
                 audiences.of(proposal).missing(proposal, announcement.toldUntil(), config.page());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Stores in which time zone the votes of a space end. */
+/** Copies a space's time zone from its governance events, so that mails show local times. */
 @ApplicationScoped
 public class GovernanceEventHandler implements EventHandler {
     private static final String CHANGED = "space.governance-changed.v1";

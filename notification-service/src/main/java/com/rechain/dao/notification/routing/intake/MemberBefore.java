@@ -23,7 +23,7 @@ record MemberBefore(
         @Nullable String weight,
         int weightDecimals,
         @Nullable UUID changedBy) {
-    /** Returns one notification event if the role has changed, and one if the weight has. */
+    /** Returns a notification event for each of role and weight that has changed. */
     List<NotificationEvent> news(UUID eventId, UUID spaceId, String roleNow, String weightNow) {
         return Stream.of(
                         about(Variant.ROLE, eventId, spaceId)

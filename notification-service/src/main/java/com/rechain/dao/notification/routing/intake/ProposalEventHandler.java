@@ -118,7 +118,7 @@ public class ProposalEventHandler implements EventHandler {
         return read(event).map(facts -> addUnlessWebhooksWantIt(event, facts)).orElse(true);
     }
 
-    /** Empty for the vote of a rehearsal, which this service neither stores nor announces. */
+    /** Empty for a vote of a practice meeting, which this service neither stores nor announces. */
     private Optional<ProposalFacts> read(Event event) {
         ProposalFacts facts = payloads.read(event, ProposalFacts.class);
         MeetingPart meeting = facts.meeting();

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Notifies trustees that they are needed: for their key ceremony, or to decrypt a result. */
+/**
+ * Notifies trustees (the key holders of secret votes) that they are needed: to generate their
+ * shared key, or to decrypt a result.
+ */
 @ApplicationScoped
 public class TrusteeEventHandler implements EventHandler {
     private final Notifications notifications;

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP route that shows the holder of an auditor's link the notice delivery counts. */
+/** The HTTP route that shows an auditor how many people a meeting's invitation has reached. */
 @Path("/api/v1/auditor-link/meetings/{id}/notice-delivery")
 @Tag(name = "meetings")
 @RunOnVirtualThread

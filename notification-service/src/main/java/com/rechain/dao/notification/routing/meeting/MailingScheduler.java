@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Queues the mails of due mailings, in every instance. If user-service does not respond, a mailing
- * continues when its lease has ended.
+ * Queues the mails of due mailings (one meeting mail to all members), in every instance. If
+ * user-service does not respond, a mailing continues when its lease has ended.
  */
 @ApplicationScoped
 class MailingScheduler {

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a mailing about a meeting until its mails to all members and invitees are queued. */
+/** Stores mailings (one meeting mail to all members and invitees) until all mails are queued. */
 @ApplicationScoped
 class Mailings {
     private static final String ADD =
@@ -65,7 +65,7 @@ class Mailings {
         return List.of(Sql.of(ANY_DUE).with(now));
     }
 
-    /** Adds a mailing: once per kind, but once for every extension, correction or addendum. */
+    /** Adds a mailing, ignoring duplicates. Each extension, correction or addendum gets its own. */
     void add(MeetingEvent meeting, MeetingMailKind kind, Instant dueAt) {
         UUID id =
                 id(

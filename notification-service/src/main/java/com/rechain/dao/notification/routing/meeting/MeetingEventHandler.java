@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Starts the mailings of a meeting, and plans the reminder of a postal one. */
+/** Mails all members about meeting events, and schedules the reminder of a postal meeting. */
 @ApplicationScoped
 public class MeetingEventHandler implements EventHandler {
     private final Mailings mailings;

@@ -15,9 +15,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the security notice that the code of a member's letter was used for the first time. The
- * person who printed the letter could have used the code. A mailed link needs no such notice,
- * because only its reader has seen it.
+ * Queues a security mail when the sign-in code in a member's printed letter is first used, because
+ * the person who printed the letter could have used it. A link sent by mail needs no such warning:
+ * only its recipient has seen it.
  */
 @ApplicationScoped
 public class MeetingLinkEventHandler implements EventHandler {

@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Finds the members and invitees who were added after the notice, and so need a letter. */
+/**
+ * Finds the members and invitees who were added after a meeting's invitation (its notice) was
+ * mailed, and so need a letter.
+ */
 @ApplicationScoped
 class Newcomers {
     private final ElectorateApi users;

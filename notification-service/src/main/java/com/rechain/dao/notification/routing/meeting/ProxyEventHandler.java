@@ -29,7 +29,7 @@ public class ProxyEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
+    /** The event's fields. {@code holds} is true if the proxy was given, false if it ended. */
     record ProxyFacts(
             @Nullable UUID meetingId,
             @Nullable UUID giverId,

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL that claims due deliveries. */
+/** The SQL that leases due webhook deliveries to this instance. */
 final class ClaimRows {
     private static final String DUE =
             """
@@ -42,8 +42,8 @@ final class ClaimRows {
     }
 
     /**
-     * Claims deliveries that are due, and begins an attempt for each. A delivery to a chat that has
-     * asked for a pause is postponed instead.
+     * Leases due deliveries, and records the start of an attempt for each. A delivery to a chat
+     * that has responded with Retry-After is postponed instead.
      */
     static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant until, int limit)
             throws SQLException {

@@ -7,11 +7,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A delivery that this instance has leased for sending. Others skip it until the lease ends.
- *
- * @param tries the number of attempts, including this one; reset when an admin resends it
- * @param claimedUntil identifies the lease. If another lease has replaced it, the result is only
- *     logged
+ * A webhook delivery leased by this instance. Others skip it until the lease ends.
+ * @param tries attempts counted for the retry limit, with this one; reset by an admin's resend
+ * @param attempt this attempt's number in the delivery's history, from 1; never reset
+ * @param claimedUntil the end of the lease. If it has changed, the result is only logged
  */
 record ClaimedDelivery(
         UUID id,
@@ -22,7 +21,10 @@ record ClaimedDelivery(
         int attempt,
         Instant claimedUntil) {
 
-    /** The webhook as it was when the delivery was claimed, with its unmasked URL. */
+    /**
+     * The webhook as it was when the delivery was claimed, with its unmasked URL.
+     * @param heldUntil the end of the pause that a chat requested with Retry-After, if any
+     */
     record Target(
             UUID id,
             long version,

@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
-/** Sends the deliveries that are due, in every instance. */
+/** Sends the webhook deliveries that are due, in every instance. */
 @ApplicationScoped
 public class DeliveryScheduler {
     private static final Logger LOG = Logger.getLogger(DeliveryScheduler.class);

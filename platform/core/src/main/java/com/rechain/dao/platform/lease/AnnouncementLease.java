@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks whether this instance has received all announcements, and so may trust its in-memory
- * caches. Each instance publishes heartbeats through Redis. Receiving its own renews its lease; the
- * heartbeats of others show which of them may hold one. Thread-safe.
+ * Tracks whether this instance has received all announcements (changes published through Redis),
+ * and so may trust its in-memory caches. Each instance publishes heartbeats. Receiving its own
+ * renews its lease; the heartbeats of others show which of them may hold one. Thread-safe.
  */
 public final class AnnouncementLease {
     /** How long the lease lasts, from the sending of the heartbeat that renewed it. */

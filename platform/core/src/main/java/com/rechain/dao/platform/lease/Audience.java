@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.lease;
 
-/** The instances that an announcement is for. */
+/** The instances that receive an announcement (a change published through Redis). */
 public enum Audience {
     /** All instances of the sender's service. */
     SERVICE,

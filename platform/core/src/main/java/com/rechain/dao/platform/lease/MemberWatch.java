@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Invalidates cached memberships when they change. It has two sources: announcements, and the list
- * of recent changes that is polled every second with the ended sessions. That list comes from the
- * database, so it covers lost announcements.
+ * Invalidates cached memberships when they change. It has two sources: announcements through Redis,
+ * and the list of recent changes that is polled every second with the ended sessions. That list
+ * comes from the database, so it covers lost announcements.
  */
 public final class MemberWatch {
     private static final String CHANGED = "member ";
@@ -39,7 +39,7 @@ public final class MemberWatch {
         return List.of(tag(accountId.toString()), ALL);
     }
 
-    /** The announcements for changes of these accounts. */
+    /** The messages that announce these accounts' changes; one for all if there are many. */
     public static List<String> announcements(Collection<UUID> accountIds) {
         return accountIds.size() > MAX_NAMED
                 ? List.of(ALL)

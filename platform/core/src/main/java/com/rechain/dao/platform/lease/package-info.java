@@ -1,4 +1,4 @@
-/** The lease and the Redis messages that let services and gateways respond from memory. */
+/** The lease and the Redis messages that keep the processes' in-memory caches current. */
 @NullMarked
 package com.rechain.dao.platform.lease;
 

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The permissions of an access token. Tokens of programs have fewer than those of people. */
+/** The permissions of an access token. API tokens (of programs) have fewer than users. */
 public enum AccessScope {
     /** A program that reads what its owner can read. */
     READ,
@@ -20,7 +20,7 @@ public enum AccessScope {
      * the platform.
      */
     MANAGE,
-    /** The holder of a personal link, who takes part in one vote or one meeting. */
+    /** The user of a link from a mail, who takes part in one vote or one meeting. */
     BALLOT,
     /** A signed-in person, without restrictions. */
     ALL;

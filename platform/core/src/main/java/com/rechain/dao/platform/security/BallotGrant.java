@@ -7,9 +7,8 @@ import java.util.UUID;
 /**
  * The permissions of the link in a mail about a vote: read one proposal, and cast one's ballot on
  * it. The routes are listed one by one, so that an admin's link reads no more than a member's.
- *
- * @param resultOnly whether the vote is over. Mails with results get forwarded, so their link shows
- *     no ballot
+ * @param resultOnly whether the vote is over. Mails with results get forwarded, so their link does
+ * not reveal the voter's ballot
  */
 public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGrant {
     /** The value of the claim {@code scope}. */
@@ -21,7 +20,7 @@ public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGr
     /** The claim that names the proposal. */
     public static final String PROPOSAL_CLAIM = "proposal";
 
-    /** Signs the URLs of files in the text. Safe, because it needs their unguessable keys. */
+    /** Allowed for every link: it signs file URLs, which needs the files' unguessable keys. */
     static final String FILES = "POST /api/v1/uploads/addresses";
 
     private static final Set<String> ROUTES =

@@ -3,10 +3,10 @@ package com.rechain.dao.platform.security;
 import java.util.Map;
 import java.util.UUID;
 
-/** The requests that the holder of a personal link may send. */
+/** The requests allowed to the user of a personal link to a vote or a meeting. */
 public sealed interface LinkGrant permits BallotGrant, MeetingGrant {
 
-    /** Whether the holder may send a request. */
+    /** Whether the link's user may send this request. */
     boolean covers(UUID voterId, String method, String requestPath);
 
     /** The claims that stand for this grant in an access token. */

@@ -8,14 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The permissions of the link to a meeting: take part in it as a member. The routes are listed one
- * by one, so that an officer's link does no more than a member's.
- *
+ * The permissions of the personal link to a meeting: take part in it as a member. The routes are
+ * listed one by one, so that the chair's link does no more than a member's.
  * <p>The token does not list the votes, because they are added while it is in use. So a service
  * must also check that {@link #proposalIn} belongs to the meeting.
- *
  * @param byLetter whether the user has typed or scanned the code from a letter
- * @param readOnly whether the meeting is over. The link then shows no ballot
+ * @param readOnly whether the meeting is over. The link then does not reveal the user's ballots
  */
 public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boolean readOnly)
         implements LinkGrant {
@@ -31,6 +29,7 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
     private static final Pattern PROPOSAL =
             Pattern.compile("/api/v1/proposals/(" + ID.pattern() + ")(/.*)?");
 
+    /** Always allowed below the meeting's path. The "floor" is the meeting's live state. */
     private static final Set<String> RESULT_ROUTES =
             Set.of("GET ", "GET /calendar", "GET /floor", "GET /floor/me", "GET /floor/stream");
 

@@ -20,7 +20,7 @@ import java.net.URI;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Records the steps of traces. If tracing is off, no step is created and no thread runs. */
+/** Creates OpenTelemetry spans ("steps"). If tracing is off, none is created or exported. */
 public final class Tracing implements AutoCloseable {
     private static final String PATH = "/v1/traces";
     private static final long LAST_EXPORT_SECONDS = 2;

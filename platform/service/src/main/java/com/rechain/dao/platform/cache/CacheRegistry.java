@@ -36,10 +36,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 @Startup
 @ApplicationScoped
 public class CacheRegistry implements AnnouncementListener {
-    /**
-     * The pub/sub channel that notifies the edge of changed tags; a message is a list of tags,
-     * separated by commas.
-     */
+    /** The Redis channel that notifies the gateways ("edge") of changed, comma-separated tags. */
     public static final String EDGE_CHANNEL = "dao:edge:purge";
 
     private final Map<String, TieredCache<?, ?>> caches = new ConcurrentSkipListMap<>();
@@ -143,7 +140,7 @@ public class CacheRegistry implements AnnouncementListener {
         }
     }
 
-    /** Whether a cache has lately returned an invalidated value, because the primary was down. */
+    /** Whether a cache recently returned an invalidated value while the primary was down. */
     public boolean hasAnsweredWithOldData() {
         return stamps.hadRecentStaleRead();
     }

@@ -17,8 +17,7 @@ final class SingleFlight<K, V> {
     /**
      * Returns the result of {@code loader}, or of the running fetch that this caller joined. If it
      * throws, all callers that wait for it get the same exception.
-     *
-     * @param required the version that the result must have at least
+     * @param required the result must include all commits up to this time, in microseconds
      */
     V fetch(K key, long required, Supplier<V> loader) {
         RunningFetch<V> mine = new RunningFetch<>(required, new CompletableFuture<>());

@@ -173,7 +173,7 @@ public final class TieredCache<K, V> {
         return loaded.value();
     }
 
-    /** Stores a value that the caller already has in the local tier. */
+    /** Caches, in this process only, a value that the caller has already loaded. */
     public void keep(K key, Versioned<V> known) {
         local.keep(
                 key,
@@ -188,10 +188,7 @@ public final class TieredCache<K, V> {
         return spec;
     }
 
-    /**
-     * The statistics of this cache for operators. {@code everywhere} are the hot keys of all
-     * instances.
-     */
+    /** This cache's statistics for operators, with the given hot keys of all instances. */
     CacheStatistics statistics(List<CacheStatistics.HotKey> everywhere) {
         return new CacheStatistics(
                 spec.name(),

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Redirects browsers from a URL of a service to a page of the web app. */
+/** Helps routes that browsers open directly, such as links in mails, to reach the web app. */
 public final class AppPages {
     private AppPages() {}
 
@@ -19,7 +19,7 @@ public final class AppPages {
         return accept != null && accept.contains(MediaType.TEXT_HTML);
     }
 
-    /** A redirect to {@code page}, with {@code secret} at its end. */
+    /** A redirect to the app's {@code page}, with a link's {@code secret} appended. */
     public static Response redirect(String page, String secret) {
         return Response.status(Response.Status.SEE_OTHER)
                 .header(

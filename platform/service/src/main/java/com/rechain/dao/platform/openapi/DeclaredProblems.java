@@ -13,7 +13,7 @@ import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 
-/** Reads the {@link Problems} of operations, and looks their codes up in the catalogue. */
+/** Reads the {@link Problems} annotations of API operations, and resolves their codes. */
 final class DeclaredProblems {
     /** An error of an operation. The text begins with its code. */
     record Declared(ProblemType type, String text) {}

@@ -24,8 +24,8 @@ import org.jboss.jandex.RecordComponentInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks which fields of a response are required and which can be null. A component that is {@link
- * Nullable} in the record can be null, or is left out if Jackson leaves out nulls.
+ * Marks in the OpenAPI document which response fields are required and which can be null. A {@link
+ * Nullable} record component can be null, or is optional if Jackson leaves out nulls.
  */
 final class FieldPresence {
     private static final DotName NULLABLE = DotName.createSimple(Nullable.class);

@@ -14,9 +14,10 @@ import org.eclipse.microprofile.openapi.models.media.MediaType;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 
 /**
- * Declares the enums of responses open: their values move from {@code enum} to {@code
- * x-extensible-enum}, so that validators and generated clients accept values that are added later.
- * Requests keep {@code enum}, so a schema that both use gets a copy named {@code …Response}.
+ * Makes the enums of responses extensible in the OpenAPI document: their values move from {@code
+ * enum} to {@code x-extensible-enum}, so that validators and generated clients accept values that
+ * are added later. Requests keep {@code enum}, so a schema that both use gets a copy named {@code
+ * …Response}.
  */
 final class OpenEnums {
     /** The enums that never get another value, as {@code Schema} or {@code Schema.field}. */
@@ -41,7 +42,8 @@ final class OpenEnums {
                     "SpaceRole",
                     "Visibility",
                     "DelegationScopeKind",
-                    // Clients recognise the type of a step by its code. ReasonStep takes the rest.
+                    // Clients recognise a step of a result's explanation by its code; ReasonStep
+                    // has all other codes.
                     "TurnoutStep.code",
                     "ScoreStep.code",
                     "QuotaStep.code",

@@ -16,7 +16,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which of the named schemas are used in requests and which in responses. */
+/** Finds out which named OpenAPI schemas are used in requests and which in responses. */
 final class SchemaUse {
     static final String REF_PREFIX = "#/components/schemas/";
 

@@ -14,7 +14,7 @@ import org.eclipse.microprofile.openapi.models.examples.Example;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 
-/** Collects the parts that operations have in common, and hands out references to them. */
+/** Moves what OpenAPI operations have in common to components, and returns references. */
 final class SharedComponents {
     private final Map<String, APIResponse> responses = new TreeMap<>();
     private final Map<String, Example> examples = new TreeMap<>();
@@ -30,7 +30,7 @@ final class SharedComponents {
         return OASFactory.createExample().ref(name(code));
     }
 
-    /** Shares repeated parameters. Of different ones with one name, the most frequent is shared. */
+    /** Shares repeated parameters. If several variants have one name, the commonest wins. */
     void shareParameters(List<Operation> operations) {
         List<Operation> withParameters =
                 operations.stream().filter(each -> each.getParameters() != null).toList();

@@ -18,9 +18,9 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 /**
- * Runs a read on the event loop. If it needs something that is not in memory, it is run again on a
- * virtual thread. So the read must have no effects, and everything in it that may wait must call
- * {@link #leaveEventLoop} first.
+ * Serves a read request on the event loop if all its data is cached in memory; otherwise runs it
+ * again on a virtual thread. So the read must have no side effects, and everything in it that may
+ * block must call {@link #leaveEventLoop} first.
  */
 @ApplicationScoped
 public class MemoryFirst {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record CommentEditRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Markdown.")
                 @Nullable String body) {
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public CommentEditRequest {
         body = RequiredText.clean(body);
     }

@@ -19,7 +19,7 @@ public record MuteRequest(
                 @Nullable String reason) {
     private static final Duration LONGEST = Duration.ofDays(366);
 
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public MuteRequest {
         reason = RequiredText.clean(reason);
     }

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A request that needs a reason. */
+/** The body of a moderation action or a comment report: the reason for it. */
 @Schema(name = "ReasonRequest", requiredProperties = "reason")
 public record ReasonRequest(@Schema(minLength = 1, maxLength = 5_000) @Nullable String reason) {
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public ReasonRequest {
         reason = RequiredText.clean(reason);
     }

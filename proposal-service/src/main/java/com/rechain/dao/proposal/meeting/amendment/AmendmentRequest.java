@@ -15,7 +15,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The new text of an item. A missing title, body or list of choices stays as the item has it. */
+/** A request to amend an agenda item. An omitted title, body or list of choices is unchanged. */
 @Schema(requiredProperties = "baseHash")
 public record AmendmentRequest(
         @Schema(description = "Required for a new amendment.") @Nullable UUID itemId,
@@ -55,7 +55,7 @@ public record AmendmentRequest(
         return text;
     }
 
-    /** Keeps "none of these" at its position, because the rules identify it by position. */
+    /** The amended choices. "None of these" keeps its position, by which the rules identify it. */
     private List<@Nullable String> choicesAfter(List<String> before, MeetingRules voting) {
         List<@Nullable String> after = new ArrayList<>();
         after.addAll(choices == null ? before : choices);

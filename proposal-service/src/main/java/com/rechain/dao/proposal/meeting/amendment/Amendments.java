@@ -28,7 +28,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of order for amendments. */
+/**
+ * Applies the use cases of amendments (new texts for an agenda item) to a meeting: propose, reword,
+ * withdraw and decide. The "mover" is the member who proposed the amendment.
+ */
 public final class Amendments {
 
     private final MeetingChange change;
@@ -150,7 +153,7 @@ public final class Amendments {
         requireAdoptable(amendment);
     }
 
-    /** Applies the outcome of an amendment's vote. After a void vote, it stays admitted. */
+    /** Applies the outcome of an amendment's vote. It stays admitted if the vote does not count. */
     public void applyVoteOutcome(MeetingAmendment amendment, MeetingVote vote) {
         if (ProposalOutcome.SUCCEEDED.name().equals(vote.outcome())) {
             adopt(amendment, null);

@@ -25,7 +25,10 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks and applies the acts of an officer that open no vote. */
+/**
+ * Checks and applies an officer's actions on a meeting, such as adding an item, writing notes, or
+ * ending it. Opening votes is handled elsewhere. {@code by} is the acting member.
+ */
 record Conduct(MeetingChange change, Participant by) {
 
     private static final Pattern LEADING_DIGITS = Pattern.compile("^\\d{1,6}");

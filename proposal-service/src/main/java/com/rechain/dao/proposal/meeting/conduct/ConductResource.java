@@ -34,7 +34,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes for officers, further items, notes, and calling a meeting off. */
+/** The HTTP routes that appoint a meeting's officers, add items, write notes, and cancel it. */
 @Path(MeetingCalls.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)

@@ -51,7 +51,7 @@ public class InternalMeetingResource {
         this.config = config;
     }
 
-    /** {@link MeetingsApi.Decided} with the types of this service. */
+    /** The outcome of a meeting's vote: {@link MeetingsApi.Decided} with this service's types. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record DecidedVote(
             UUID proposalId, ProposalOutcome outcome, @Nullable CertifiedResult result) {}

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Relays proxy changes to notification-service, which does not read the ballots topic. */
+/**
+ * Republishes voting-service's events about proxies (who votes for whom at a meeting) for
+ * notification-service, which does not read the ballots topic.
+ */
 @ApplicationScoped
 public class ProxyEventRelay implements EventHandler {
 
@@ -23,7 +26,7 @@ public class ProxyEventRelay implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The payload of both events. */
+    /** Both events' payload. {@code holds} is true if the proxy was given, false if it ended. */
     record ProxyChanged(
             @Nullable UUID meetingId,
             UUID spaceId,

@@ -1,6 +1,6 @@
 /**
- * The acts of officers after the notice. Those that need a ballot box or the log arrive through
- * voting-service.
+ * The officers' actions after a meeting's invitation is sent. Actions that involve a ballot box or
+ * the public log arrive through voting-service.
  */
 @NullMarked
 package com.rechain.dao.proposal.meeting.conduct;

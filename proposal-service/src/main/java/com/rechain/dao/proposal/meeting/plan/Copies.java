@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Derives the draft of a meeting from another meeting. */
+/**
+ * Builds a draft from another meeting: a plain copy, a second meeting for the items that stayed
+ * undecided, or a rehearsal (a practice meeting).
+ */
 record Copies(Meeting source, Instant now) {
 
     /** A copy keeps the weekday and time, and starts at least this long from now. */
@@ -87,8 +90,8 @@ record Copies(Meeting source, Instant now) {
     }
 
     /**
-     * Moves a meeting ahead by whole weeks. A postal vote needs no notice period: it keeps its
-     * future times, and if its end has passed, its duration.
+     * Moves a meeting ahead by whole weeks. A postal vote starts now unless its start is still
+     * ahead; it keeps its end if that is ahead, and otherwise its duration.
      */
     static MeetingDetails rescheduled(MeetingDetails details, Instant now) {
         if (details.form() == MeetingForm.POSTAL) {

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingOrigin.CopyKind;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A request to copy a meeting: as a plain copy, a second meeting or a rehearsal. */
+/** A request to copy a meeting: plainly, for its undecided items, or as a practice meeting. */
 @Schema(name = "MeetingCopyRequest")
 public record CopyRequest(
         @Schema(description = "By default, COPY.") @Nullable CopyKind kind,

@@ -27,7 +27,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a notice that has been sent, and keeps its items' notes, amendments and votes. */
+/**
+ * Corrects a meeting's notice (its invitation and agenda) after it was sent. Items keep their
+ * notes, amendments and votes.
+ */
 record Correction(MeetingChange change, Participant by) {
 
     /**
@@ -129,8 +132,8 @@ record Correction(MeetingChange change, Participant by) {
     }
 
     /**
-     * Refuses to drop an item with a vote or an adopted amendment (the log names it), or with an
-     * open amendment.
+     * Refuses to remove an item, or make it a heading, if it has a vote or an adopted amendment
+     * (the public log refers to it), or an undecided amendment.
      */
     private void requireHistoryKept(List<MeetingItem> items) {
         for (MeetingItem before : change.meeting().items()) {

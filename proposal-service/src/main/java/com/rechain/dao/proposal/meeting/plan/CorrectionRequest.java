@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.meeting.plan;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A notice that replaces the one that was sent. */
+/** A request to replace a meeting's notice (its invitation and agenda) after it was sent. */
 @Schema(requiredProperties = "meeting")
 public record CorrectionRequest(
         @Schema(

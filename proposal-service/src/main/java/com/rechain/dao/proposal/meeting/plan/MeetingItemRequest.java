@@ -23,7 +23,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An item of the agenda. A title alone makes a motion under the rules of the space. */
+/** An agenda item in a request. With only a title, it is a for/against vote with default rules. */
 @Schema(requiredProperties = "title")
 public record MeetingItemRequest(
         @Schema(minLength = 1, maxLength = 200) @Nullable String title,

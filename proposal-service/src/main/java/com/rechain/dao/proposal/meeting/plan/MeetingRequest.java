@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The whole content of a notice. */
+/** A request with a meeting's whole content: its times, place, officers and agenda. */
 @Schema(requiredProperties = {"title", "form", "items"})
 public record MeetingRequest(
         @Schema(description = "Required for a new meeting. It never changes.")

@@ -31,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes by which admins write a meeting and send its notice. */
+/** The HTTP routes by which admins draft a meeting and send its notice (the invitation). */
 @Path(MeetingCalls.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)

@@ -30,7 +30,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Checks and stores drafts of meetings, and sends their notice. */
+/** Checks and stores drafts of meetings, and sends their notice (the formal invitation). */
 @ApplicationScoped
 public class PlanService {
 
@@ -65,7 +65,7 @@ public class PlanService {
         return check(spaceId, request, officers, () -> users.facts(spaceId, by.id()).scale());
     }
 
-    /** Builds the draft without a role check. Fetches the scale only for a valid request. */
+    /** Builds the draft without a role check. Fetches the weight scale only for a valid request. */
     Meeting check(
             UUID spaceId,
             MeetingRequest request,
@@ -117,7 +117,7 @@ public class PlanService {
                 });
     }
 
-    /** Checks that the officers are still members, and fetches the space's facts for the notice. */
+    /** Checks that the officers are still members, and fetches the space's rules and limits. */
     PublishingFacts prepareNotice(Meeting draft, Participant by) {
         Refusals.requireValid(officerErrors(draft.spaceId(), draft.officers(), draft.details()));
         return users.facts(draft.spaceId(), by.id());

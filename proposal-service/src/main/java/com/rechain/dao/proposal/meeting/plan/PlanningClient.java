@@ -90,8 +90,7 @@ public class PlanningClient {
     }
 
     /**
-     * Validates that the people whom these items exclude are in the register.
-     *
+     * Validates that the people excluded from voting on these items are members or invitees.
      * @param path returns the field name prefix for the item at an index
      */
     public List<FieldError> exclusionErrors(

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Corrects the notice of a meeting, and copies meetings. */
+/** Corrects a meeting's notice (its invitation and agenda) after sending, and copies meetings. */
 @ApplicationScoped
 public class RevisionService {
 

@@ -26,8 +26,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes the rules of items: their own values come first, then the meeting's quorum, then the
- * defaults of the space.
+ * Fills in the voting rules of a meeting's agenda items: an item's own values come first, then the
+ * meeting's quorum, then the space's defaults. Amounts of weight are converted if the space's
+ * weight decimals differ from the meeting's.
  */
 public final class RuleCompletion {
 
@@ -42,7 +43,7 @@ public final class RuleCompletion {
         this(meeting, space, meeting.origin() != null);
     }
 
-    /** {@code isRevision} says whether the items may carry the rules of an earlier notice. */
+    /** {@code isRevision} is true for a copy or correction, whose rules may be complete already. */
     RuleCompletion(Meeting meeting, PublishingFacts space, boolean isRevision) {
         this.isRevision = isRevision;
         this.meeting = meeting;
@@ -172,7 +173,7 @@ public final class RuleCompletion {
         ObjectNode json = rules.toJson();
         json.putObject("delegation").put("depth", limit != null && limit == 0 ? "0" : "1");
         json.remove("ending");
-        // The chair ends a vote within seconds, so it has no final minutes.
+        // The chair ends a vote at any moment, so ballots cannot be locked in its last minutes.
         if (rules.changeOfVote() == ChangeOfVote.UNTIL_LAST) {
             json.put("changeOfVote", ChangeOfVote.UNTIL_CLOSE.code()).remove("finalMinutes");
         }

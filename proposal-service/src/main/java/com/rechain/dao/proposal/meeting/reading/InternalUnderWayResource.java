@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Lists for user-service the votes and meetings in progress, which depend on the ids of a space's
- * members. Rehearsals do not count.
+ * Lists a space's unfinished votes and meetings for user-service, because they depend on the ids of
+ * the space's members. Practice meetings do not count.
  */
 @Path("/internal/v1/under-way")
 @InternalOnly

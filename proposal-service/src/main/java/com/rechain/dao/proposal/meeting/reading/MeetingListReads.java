@@ -28,7 +28,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class MeetingListReads {
 
-    /** One more than the longest page. */
+    /** The largest page size plus one, to detect whether more follow. */
     private static final int ROWS = 101;
 
     private static final int BYTES_OF_A_ROW = 600;
@@ -84,7 +84,7 @@ public class MeetingListReads {
                                 .build());
     }
 
-    /** The meetings of a space with its drafts and rehearsals, and without them. */
+    /** A space's meetings: all of them, and ({@code noticed}) without drafts and practice ones. */
     record Lists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
 
     Lists ofSpace(UUID spaceId, UUID before) {

@@ -65,7 +65,7 @@ public class MeetingReads {
                                 .build());
     }
 
-    /** A meeting with its prepared responses. The one for guests omits the joining details. */
+    /** A meeting with its serialized responses. The one for non-members omits how to join. */
     record Shown(Meeting meeting, PreparedResponse forMembers, PreparedResponse forGuests) {}
 
     /** Returns the meeting, and reloads it if the cached one is older than {@code leastVersion}. */

@@ -20,7 +20,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** A vote of a meeting: the chair controls it, and its outcome is recorded in the agenda. */
+/**
+ * The behaviour of proposals that are votes of a meeting: the chair controls them, and their
+ * outcomes are recorded in the agenda. A "rehearsal" is a practice meeting.
+ */
 @ApplicationScoped
 class MeetingVoteKind implements VoteKind {
     /** A rehearsal sends only the events that voting-service needs. */
@@ -48,7 +51,7 @@ class MeetingVoteKind implements VoteKind {
         return false;
     }
 
-    /** Refers to the meeting's cancel route, except for postal or possibly stuck votes. */
+    /** Refuses a direct cancel and names the meeting's route, unless postal or possibly stuck. */
     @Override
     public Optional<String> cancelRefusal(ProposalRow vote, Instant now) {
         ProposalState state = vote.stateAt(now);

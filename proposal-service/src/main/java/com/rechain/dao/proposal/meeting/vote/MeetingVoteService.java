@@ -24,7 +24,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.UUID;
 
-/** Changes a meeting and the proposals of its votes in one transaction. */
+/**
+ * Opens, ends and cancels the votes of a meeting. Each vote is a proposal, which changes in the
+ * same transaction as the meeting.
+ */
 @ApplicationScoped
 public class MeetingVoteService {
 

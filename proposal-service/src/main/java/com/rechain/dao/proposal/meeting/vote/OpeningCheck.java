@@ -14,7 +14,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Set;
 
-/** Checks who may open a vote, and for which time. */
+/**
+ * Validates a request to open a vote in a meeting. The request's {@code heldAt} is null for a live
+ * vote, and otherwise the past time of a paper vote that is entered afterwards.
+ */
 record OpeningCheck(MeetingChange change, Opening opening) {
 
     void requireAllowed() {
@@ -53,8 +56,8 @@ record OpeningCheck(MeetingChange change, Opening opening) {
     }
 
     /**
-     * Whether this repeats a postal item on paper, among the same members. voting-service checks
-     * that the first vote had too few secret ballots to decrypt.
+     * Whether this repeats a postal item on paper, dated at the meeting's end and with the same
+     * voters. voting-service checks that the first vote had too few secret ballots to decrypt.
      */
     private boolean repeatsAtTheEnd() {
         return opening.kind() == VoteKind.AGAIN

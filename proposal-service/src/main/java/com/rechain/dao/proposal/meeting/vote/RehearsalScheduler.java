@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
-/** Ends each rehearsal after a day, and deletes it once the events of its votes have arrived. */
+/**
+ * Ends each rehearsal (practice meeting) after a day, and deletes it three hours after its end,
+ * when the events of its votes have arrived.
+ */
 @ApplicationScoped
 public class RehearsalScheduler {
     private static final Logger LOG = Logger.getLogger(RehearsalScheduler.class);

@@ -38,7 +38,10 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules of order for votes: what can be put to the vote, and what follows from an outcome. */
+/**
+ * Adds votes to a meeting's agenda if its rules of order allow them, and records their outcomes. A
+ * vote's "subject" is an agenda item or an amendment.
+ */
 public final class VoteOrder {
 
     /** How long a vote lasts if the chair does not close it. */
@@ -85,7 +88,7 @@ public final class VoteOrder {
         }
         MeetingMotion motion =
                 kind == VoteKind.SECOND_ROUND ? secondRound(earlier) : motion(opening.subjectId());
-        // The text may have been amended or corrected since a void vote.
+        // Check that the officer saw the current text: it can change until a vote has counted.
         if (kind == VoteKind.FIRST
                 || (opening.textHash() != null
                         && earlier.stream().allMatch(MeetingVote::countsForNothing))) {

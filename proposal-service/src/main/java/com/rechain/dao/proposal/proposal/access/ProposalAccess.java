@@ -55,7 +55,7 @@ public class ProposalAccess {
                 () -> viewer == null ? new Membership.NotMember() : members.exact(spaceId, viewer));
     }
 
-    /** Like {@link #ofSpace} for a secret URL, whose access ends when that membership ends. */
+    /** Like {@link #ofSpace}, but the membership must be unbroken since {@code since}. */
     public SpaceAccess ofSpaceSince(UUID spaceId, UUID userId, Instant since) {
         return ofSpaceWith(spaceId, () -> users.membershipSince(spaceId, userId, since));
     }

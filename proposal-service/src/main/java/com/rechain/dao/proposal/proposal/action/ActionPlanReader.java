@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the actions and the timelock that an author wrote, and collects all errors. */
+/** Parses and validates a proposal's actions and their delay (timelock); collects all errors. */
 public final class ActionPlanReader {
     private static final int MAX_ACTIONS = 10;
     private static final long MAX_DELAY = 365L * 24 * 60 * 60;

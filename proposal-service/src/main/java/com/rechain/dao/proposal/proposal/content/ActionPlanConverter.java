@@ -5,7 +5,7 @@ import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.Converter;
 import org.jspecify.annotations.Nullable;
 
-/** Stores a plan as canonical JSON in a text column, and an empty plan as null. */
+/** Stores a proposal's actions as canonical JSON in a text column; null if there are none. */
 @Converter
 public class ActionPlanConverter
         implements AttributeConverter<@Nullable ActionPlan, @Nullable String> {

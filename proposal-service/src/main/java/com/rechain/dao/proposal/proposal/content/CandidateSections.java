@@ -7,8 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the sections of candidates in the text of an election. Each begins with the name as a
- * heading of level 2, and ends at the next heading of level 1 or 2, or at a horizontal rule.
+ * Removes the sections about some candidates from an election's Markdown text. A section begins
+ * with the name as a heading of level 2, and ends at the next heading of level 1 or 2, or at a
+ * horizontal rule.
  */
 final class CandidateSections {
 

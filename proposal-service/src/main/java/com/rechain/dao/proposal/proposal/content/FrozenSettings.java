@@ -11,11 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of the space for signing and execution, frozen when a proposal is published. Later
  * changes of the settings do not apply to it.
- *
- * @param settingsVersion the version of the settings
- * @param settingsHash SHA-256 over their canonical JSON
- * @param delaySeconds how long the actions wait after the challenge period: as long as the author
- *     asks, but at least as long as the space asks
+ * @param settingsHash SHA-256 over the canonical JSON of the space's settings
+ * @param challengeSeconds the first waiting period after the result
+ * @param delaySeconds the wait after that: the author's request, or the space's minimum if longer
+ * @param graceSeconds how long the actions can then be carried out before they expire
  * @param vetoRoles who may veto the actions
  * @param signOffs how many other members must sign before the vote
  * @param signRole the lowest role that may sign

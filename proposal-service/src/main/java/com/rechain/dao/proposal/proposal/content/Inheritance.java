@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Derives the wording of a vote that follows another: a runoff, a repeat, or the copy of an item.
- * The result keeps everything from the earlier wording that the caller does not replace.
+ * Derives the content of a follow-up vote (a runoff, a repeat, or a copied agenda item) from the
+ * earlier vote's content, by removing choices and finding withdrawn candidates.
  */
 public final class Inheritance {
 
     private Inheritance() {}
 
-    /** The wording with only the given choices. An election also drops the others' sections. */
+    /** A copy with only these choices. An election's text also loses the removed candidates. */
     public static Wording among(List<String> remaining, Wording before, boolean isElection) {
         List<String> removed =
                 before.choices().stream().filter(name -> !remaining.contains(name)).toList();

@@ -10,7 +10,7 @@ public final class RuleErrors {
 
     private RuleErrors() {}
 
-    /** The errors for the {@code faults} that the tally found in the rules. */
+    /** Converts the {@code faults} that the tally library found in the rules to field errors. */
     public static List<FieldError> of(List<Fault> faults) {
         return faults.stream()
                 .map(fault ->

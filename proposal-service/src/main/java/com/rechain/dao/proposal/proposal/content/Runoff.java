@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A second vote: the first one again, with fewer options.
- *
+ * A second vote, which repeats the first with fewer options. Derives its rules and content.
  * @param first the frozen rules of the first vote
  * @param options the numbers of the choices that advance to the runoff, from 1
  * @param elected how many seats the first vote has filled
@@ -62,7 +61,7 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
         return elected > 0 ? next.withoutActions() : next;
     }
 
-    /** The runoff's choices. A default option advances too, as the last one. */
+    /** The runoff's choices. A default option ("none of these") advances too, as the last one. */
     private List<String> choices(List<String> all) {
         if (first.system() == SystemName.BASIC || first.system() == SystemName.OPTIMISTIC) {
             return all;

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and converts the amounts of weight in the rules and actions of a proposal. */
+/**
+ * Finds the amounts of voting weight (such as a quorum) in a proposal's rules and actions, and
+ * converts them when the number of decimals of the space's weights changes.
+ */
 public final class WeightAmounts {
     private WeightAmounts() {}
 
@@ -25,7 +28,7 @@ public final class WeightAmounts {
         record Unfit(String field) implements Outcome {}
     }
 
-    /** Whether the meaning of a wording depends on the decimals of weights. */
+    /** Whether the rules or actions contain an amount of weight. */
     public static boolean hasAmounts(Wording wording) {
         return hasAmounts(rules(wording), wording.plan().actionsJson());
     }

@@ -27,8 +27,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the weight amounts in drafts in the decimals of their space. For a request, it fetches the
- * current decimals from user-service. Stored drafts are converted when an event reports a change.
+ * Converts the weight amounts in drafts (such as a quorum) to the "scale" of their space: the
+ * decimals and unit of its weights. For a request, it fetches the scale from user-service. Stored
+ * drafts are converted when an event reports a change.
  */
 @ApplicationScoped
 public class DraftScales {
@@ -64,7 +65,9 @@ public class DraftScales {
         return WeightAmounts.hasAmounts(rules, actions) ? currentScale(spaceId) : null;
     }
 
-    /** Like {@link #ofRequest} for a patch. A new quorum base can turn a count into a weight. */
+    /**
+     * Like {@link #ofRequest} for a patch. A new quorum base can turn a head count into a weight.
+     */
     @Nullable WeightScale ofPatch(ProposalRow draft, JsonNode patch) {
         String stored = draft.wording().rules();
         boolean changesBase =

@@ -12,7 +12,7 @@ import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Stores every wording that a proposal has had. */
+/** Stores every version of a proposal's content. */
 @ApplicationScoped
 public class VersionRepository {
     private static final String KEEP =

@@ -8,7 +8,7 @@ import com.rechain.dao.proposal.space.client.ExecutionClient;
 import com.rechain.dao.proposal.space.client.ExecutionReply;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Carries out single actions. It must not be called in a transaction. */
+/** Carries out one action of an accepted proposal, such as a webhook. Call outside transactions. */
 @ApplicationScoped
 public class ActionRunner {
     private final WebhookSender webhooks;

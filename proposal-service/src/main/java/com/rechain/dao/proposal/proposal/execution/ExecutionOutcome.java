@@ -13,7 +13,7 @@ public sealed interface ExecutionOutcome {
     /** The proposal does not exist any more. */
     record Gone(UUID id) implements ExecutionOutcome {}
 
-    /** No actions are carried out in this state, or not before {@code eta}. */
+    /** Actions cannot run in this state; {@code eta} is their earliest time, if still ahead. */
     record NotOpen(ProposalState actual, @Nullable Instant eta) implements ExecutionOutcome {}
 
     /** The actions wait until the predecessor is executed. */

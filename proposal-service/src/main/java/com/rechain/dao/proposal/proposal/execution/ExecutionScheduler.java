@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
-/** Checks every second, in every instance, for actions that are due, and carries them out. */
+/** Polls in every instance for due actions of accepted proposals, and carries them out. */
 @ApplicationScoped
 public class ExecutionScheduler {
     private static final Logger LOG = Logger.getLogger(ExecutionScheduler.class);

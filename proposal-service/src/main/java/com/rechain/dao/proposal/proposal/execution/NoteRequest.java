@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "NoteRequest", requiredProperties = "note")
 public record NoteRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.") @Nullable String note) {
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public NoteRequest {
         note = RequiredText.clean(note);
     }

@@ -71,7 +71,7 @@ public class ProposalEvents {
     /** {@code proposal.executed.v1}. */
     public record Executed(UUID proposalId, UUID spaceId, Instant executedAt) {}
 
-    /** {@code proposal.execution-failed.v1}. */
+    /** {@code proposal.execution-failed.v1}. {@code action} is the action's position, from 1. */
     public record ExecutionFailed(
             UUID proposalId, UUID spaceId, int action, String detail, Instant failedAt) {}
 

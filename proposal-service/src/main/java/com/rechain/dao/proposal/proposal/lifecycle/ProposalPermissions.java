@@ -28,8 +28,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what a caller may do with a proposal. It asks user-service, so call it before the
- * transaction of the change.
+ * Decides whether a caller may publish a proposal, and looks up their role for other changes. It
+ * calls user-service, so use it before the transaction of the change.
  */
 @ApplicationScoped
 public class ProposalPermissions {
@@ -150,7 +150,7 @@ public class ProposalPermissions {
                 .and("weight", weight.toString());
     }
 
-    /** The index among all actions of the settings action with the index {@code number}. */
+    /** Converts an index among the settings actions to an index among all actions. */
     private static int indexOf(int number, List<Action> actions) {
         return IntStream.range(0, actions.size())
                 .filter(i -> actions.get(i) instanceof Action.Settings)

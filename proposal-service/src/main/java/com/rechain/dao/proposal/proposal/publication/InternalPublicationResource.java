@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves a proposal's publication to voting-service, which may need it before the event. */
+/** Serves a published proposal to voting-service, which may need it before its event arrives. */
 @Path("/internal/v1/proposals/{id}/publication")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

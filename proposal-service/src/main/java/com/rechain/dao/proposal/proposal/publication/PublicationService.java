@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reads the publications of proposals from the primary, because a replica may be behind. */
+/** Reads published proposals for other services, from the primary: a replica may be behind. */
 @ApplicationScoped
 public class PublicationService {
     private static final String TITLES =

@@ -58,8 +58,8 @@ class VoteSummaries {
     }
 
     /**
-     * The numbers of undecided proposals with weight amounts whose electorate (or whose runoff's)
-     * is not frozen yet.
+     * The numbers of the proposals that block a change of the space's weight decimals: they contain
+     * weight amounts, and their electorate (or a possible runoff's) is not frozen yet.
      */
     List<Long> waitingWithAmounts(UUID spaceId) {
         return primary

@@ -6,7 +6,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A stored wording, for the OpenAPI document only. The API sends the stored JSON as it is. */
+/** A proposal's stored content, for the OpenAPI document only. The API sends the stored JSON. */
 @Schema(name = "ProposalWording")
 public record WordingSchema(
         String title,

@@ -10,7 +10,7 @@ public enum ProposalOutcome {
     VETOED(ProposalState.VETOED),
     /** It was a survey, which decides nothing. */
     SURVEY_DONE(ProposalState.SURVEY_DONE),
-    /** The counters and the recount differ. Nothing is decided until people have checked it. */
+    /** The running tally and the recount differ. Nothing is decided until people have checked. */
     HELD(ProposalState.HELD);
 
     private final ProposalState state;

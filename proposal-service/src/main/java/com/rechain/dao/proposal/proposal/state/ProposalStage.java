@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.proposal.state;
 
-/** The six stages that users see. Only for-or-against votes are accepted or rejected. */
+/** A coarser {@link ProposalState} for lists. Only for/against votes are accepted or rejected. */
 public enum ProposalStage {
     DRAFT,
     UPCOMING,

@@ -5,8 +5,8 @@ import jakarta.persistence.Embeddable;
 import java.time.Instant;
 
 /**
- * The periods after the success of a proposal with actions. Until {@code challengeEndsAt} it is in
- * the challenge period. Then its actions wait until {@code eta}. They are carried out in {@code
+ * The waiting periods before an accepted proposal's actions run. Until {@code challengeEndsAt}
+ * guardians can review them. They then wait until {@code eta}, and can be carried out in {@code
  * [eta, expiresAt)}.
  */
 @Embeddable

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits texts into words, ignoring case and accents. In scripts without spaces between words,
- * every two neighbouring characters count as a word, so that a search finds any part of a sentence.
+ * Splits texts into words for the full-text index and for searches, ignoring case and accents. In
+ * scripts without spaces, every two neighbouring characters count as a word, so that a search finds
+ * any part of a sentence.
  */
 public final class SearchWords {
     // The maximum word length that InnoDB indexes (innodb_ft_max_token_size).

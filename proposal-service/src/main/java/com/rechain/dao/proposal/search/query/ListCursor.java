@@ -11,12 +11,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position in a list where a page ended.
- *
+ * The position in a list of proposals where a page ended.
  * @param key the sort key of the last row
  * @param id the id of the last row
- * @param changes the number of the last sort key change that the first page reflected; null if the
- *     keys cannot change, and in cursors of older releases
+ * @param changes the latest {@code SortKeyHistory} change number when the first page was read.
+ * Later pages sort by the keys of that time. Null if keys cannot change, and in older cursors
  */
 public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long changes) {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");

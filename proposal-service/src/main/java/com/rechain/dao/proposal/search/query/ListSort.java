@@ -14,7 +14,9 @@ public enum ListSort {
     OLDEST("oldest", "listed_at", false),
     ENDS_FIRST("endsAt", "ends_at", false),
     ENDS_LAST("-endsAt", "ends_at", true),
-    /** Open votes. The list continues with the next two sections, which appear only in cursors. */
+    /**
+     * "current" has three sections: open, upcoming and past votes. Only cursors name the last two.
+     */
     CURRENT("current", "ends_at", false),
     CURRENT_UPCOMING("current", "ends_at", false),
     CURRENT_PAST("current", "ends_at", true);
@@ -70,8 +72,8 @@ public enum ListSort {
     }
 
     /**
-     * Whether the sort key of a listed proposal can change. A vote can move its own end. Publishing
-     * changes the key of a draft, which is in the author's own list.
+     * Whether a proposal's sort key can change between pages: a vote's end can move, and publishing
+     * changes the key of a draft in its author's own list.
      */
     boolean canChange(boolean ownList) {
         return ownList || column.equals("ends_at");

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SQL of one page. First it finds the ids of the page in an index that covers every condition.
- * Then it reads the rows of the page. The statement fixes the join order, because the query
+ * Builds and runs the SQL for one page of a proposal list. It first finds the page's ids in a
+ * covering index, and then reads their rows. The statement fixes the join order, because the query
  * planners would read and sort all spaces, or all proposals with a label.
  */
 public final class ProposalListQuery {
@@ -120,7 +120,7 @@ public final class ProposalListQuery {
                 .add(sort.orderBy(key, "p.id"));
     }
 
-    /** The page sorted by the keys at the time of the change {@code changes}. */
+    /** The page sorted by the keys as they were at this sort history change number. */
     private Sql byKeysAt(long changes) {
         String column = sort.column();
         Sql same =

@@ -2,5 +2,5 @@ package com.rechain.dao.proposal.space.directory;
 
 import java.util.UUID;
 
-/** The decimals that the weights of a space have. Fired in the transaction of its event. */
+/** A CDI event with the number of decimals of a space's weights, fired in a transaction. */
 public record SpaceDecimals(UUID spaceId, int decimals) {}

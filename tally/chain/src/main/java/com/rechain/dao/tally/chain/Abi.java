@@ -10,12 +10,13 @@ import java.util.List;
 import org.bouncycastle.util.BigIntegers;
 
 /**
- * Encodes calls of contracts, and reads single words. Malformed data is a {@link
- * MalformedDataException}. {@link AbiReader} and {@link ReturnValues} decode whole answers.
+ * Encodes contract calls in Ethereum's ABI format, and reads single 32-byte words. Malformed data
+ * throws a {@link MalformedDataException}. {@link AbiReader} and {@link ReturnValues} decode whole
+ * responses.
  */
 public final class Abi {
 
-    /** The bytes of a word. */
+    /** The length of an ABI word, in bytes. */
     public static final int WORD = 32;
 
     /** A {@code bytes32}. */
@@ -32,7 +33,7 @@ public final class Abi {
 
     private Abi() {}
 
-    /** The data of a call of a function, such as {@code balanceOf(address)}. */
+    /** Encodes a call of the function with a signature such as {@code balanceOf(address)}. */
     public static byte[] call(String function, Object... arguments) {
         return call(selector(function), arguments);
     }
@@ -69,7 +70,7 @@ public final class Abi {
         return join(head.toByteArray(), tail.toByteArray());
     }
 
-    /** The unsigned number in the word that begins at a byte. */
+    /** Reads the word at a byte offset as an unsigned number. */
     public static BigInteger number(byte[] data, int offset) {
         return new BigInteger(1, slice(data, offset, WORD));
     }
@@ -81,7 +82,7 @@ public final class Abi {
         return Address.of(slice(data, offset + WORD - Address.BYTES, Address.BYTES));
     }
 
-    /** A length or an offset, which cannot exceed the data. */
+    /** Reads a length or an offset, and throws if it exceeds the length of the data. */
     public static int size(byte[] data, int offset) {
         BigInteger size = number(data, offset);
         if (size.compareTo(BigInteger.valueOf(data.length)) > 0) {

@@ -4,8 +4,8 @@ import java.math.BigInteger;
 import java.util.Arrays;
 
 /**
- * Reads encoded values in their order, and accepts only the encoding that {@link Abi#encode}
- * writes. Anything else is a {@link MalformedDataException}.
+ * Reads ABI-encoded values in order, and accepts only the encoding that {@link Abi#encode} writes.
+ * Anything else throws a {@link MalformedDataException}.
  */
 public final class AbiReader {
 

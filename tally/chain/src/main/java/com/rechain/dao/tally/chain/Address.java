@@ -5,8 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The address of a key or a contract.
- *
+ * The Ethereum address of a wallet or a contract.
  * @param hex {@code 0x} and 40 digits in lower case
  */
 public record Address(String hex) implements Comparable<Address> {

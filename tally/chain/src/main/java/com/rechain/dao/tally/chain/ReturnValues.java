@@ -8,16 +8,16 @@ import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
 
 /**
- * Decodes the one value that a function of a token returns. Data of any other shape is a {@link
- * MalformedDataException}, because it may be another type: a list, for one, begins with the number
- * 32.
+ * Decodes the single return value of an ERC-20 function. Data of any other shape throws a {@link
+ * MalformedDataException}, because it may be another type: an encoded list, for example, begins
+ * with the number 32.
  */
 public final class ReturnValues {
 
-    /** Compound's delegator, and its many copies, append two words of zeros. */
+    /** Compound's proxy contract, and its many copies, append two words of zeros. */
     private static final int DELEGATOR_BYTES = 3 * Abi.WORD;
 
-    /** The proxies of early Vyper always return this many bytes. */
+    /** Proxy contracts built with early Vyper always return this many bytes. */
     private static final int FORWARDER_BYTES = 4096;
 
     /** These proxies overwrite the call data in place, so its last bytes remain. */
@@ -25,7 +25,7 @@ public final class ReturnValues {
 
     private ReturnValues() {}
 
-    /** One word, which the two known kinds of proxies may have padded. */
+    /** Decodes one word. The padding of Compound and Vyper proxy contracts is allowed. */
     public static BigInteger number(byte[] data) {
         return new BigInteger(1, word(data));
     }

@@ -6,7 +6,7 @@ import com.rechain.dao.tally.json.Sha256;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** Derives the id of a wallet's account, so that a holder has one before any sign-in. */
+/** Derives a wallet's account id, so that a token holder has one before signing in. */
 public final class WalletId {
 
     private WalletId() {}

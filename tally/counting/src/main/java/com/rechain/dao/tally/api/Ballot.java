@@ -10,7 +10,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Map;
 
-/** A voter's choice and its weight, which is 1 unless it is set. Immutable. */
+/** A voter's choice and its weight, which defaults to 1. Immutable. */
 public final class Ballot {
     final JsonNode choice;
     final BigInteger weight;
@@ -20,29 +20,32 @@ public final class Ballot {
         this.weight = weight;
     }
 
-    /** One option. In basic and optimistic votes, 1 is for, 2 against, 3 abstain and 4 veto. */
+    /**
+     * Votes for one option, numbered from 1. In basic and optimistic votes, 1 is for, 2 against, 3
+     * abstain and 4 veto.
+     */
     public static Ballot option(int option) {
         return new Ballot(IntNode.valueOf(option), BigInteger.ONE);
     }
 
-    /** The approved options, or a ranking with the best option first. */
+    /** Approves these options or, in a ranked system, ranks them from best to worst. */
     public static Ballot options(int... options) {
         return fromJson(Arrays.toString(options));
     }
 
-    /** Points by the number of the option. */
+    /** Gives points to options. The map's keys are option numbers. */
     public static Ballot points(Map<Integer, Integer> points) {
         ObjectNode choice = JsonNodeFactory.instance.objectNode();
         points.forEach((option, amount) -> choice.put(option.toString(), amount));
         return new Ballot(choice, BigInteger.ONE);
     }
 
-    /** Any choice as a vote file has it, such as {@code [[1,2],3]} for a shared first rank. */
+    /** Parses any choice from JSON, such as {@code [[1,2],3]} for a shared first rank. */
     public static Ballot fromJson(String choice) {
         return new Ballot(InvalidInputException.valueOf(StrictJson.parse(choice)), BigInteger.ONE);
     }
 
-    /** The same choice with a weight above zero of at most 38 digits. */
+    /** Returns a copy with this weight, which must be positive and have at most 38 digits. */
     public Ballot withWeight(BigInteger weight) {
         if (weight.signum() <= 0 || weight.compareTo(Weights.MAX) > 0) {
             throw InvalidInputException.at(

@@ -50,7 +50,7 @@ public final class BallotBox {
         add(ballot, Count.ofOne(ballot.weight));
     }
 
-    /** Takes back a ballot that has the same choice and weight. */
+    /** Removes a ballot that was added earlier with the same choice and weight. */
     public void remove(Ballot ballot) {
         add(ballot, Count.ofOne(ballot.weight).negated());
     }
@@ -71,22 +71,21 @@ public final class BallotBox {
         count.tally().merge(other.count.tally());
     }
 
-    /** Whether the rules under {@code ending} let the vote end now. */
+    /** Whether the vote may end now under its {@code ending} rules, such as a super-quorum. */
     public boolean canEndEarly(Electorate electorate) {
         return count.canEndEarly(electorate.eligibility);
     }
 
     /**
-     * Decides the vote from the ballots so far. The box stays open.
-     *
+     * Computes the result from the ballots so far. You can still add ballots afterwards.
      * @throws InvalidInputException if the ballots contradict the electorate, or if more ballots
-     *     were removed than added
+     * were removed than added
      */
     public VoteResult result(Electorate electorate) {
         return decide(electorate, null);
     }
 
-    /** Decides the vote together with paper totals, if the system can be decided from totals. */
+    /** Computes the result including paper ballots. Throws if the system needs whole ballots. */
     public VoteResult result(Electorate electorate, PaperTotals paper) {
         return decide(electorate, paper.sums);
     }
@@ -100,7 +99,7 @@ public final class BallotBox {
         return new JsonResult(rules.rules.base(), InvalidInputException.valueOf(result));
     }
 
-    /** Every ballot has a weight of at least 1. */
+    /** Detects a wrong removal: a counter needs a ballot, and a weight of 1 or more for each. */
     private static boolean isPossible(Count counter) {
         return counter.ballots() > 0
                 && counter.weight().compareTo(BigInteger.valueOf(counter.ballots())) >= 0;

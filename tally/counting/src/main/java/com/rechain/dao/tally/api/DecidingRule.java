@@ -1,6 +1,10 @@
 package com.rechain.dao.tally.api;
 
-/** The rule that has decided the outcome of a vote. */
+/**
+ * The rule that decided a vote. For example, {@link #OBJECTION} means that enough weight was
+ * against, {@link #LEAD} that one option beat all others, {@link #DRAW} that lots broke a tie, and
+ * {@link #DEFAULT_OPTION} that "none of the others" won.
+ */
 public final class DecidingRule extends Term {
     public static final DecidingRule SURVEY = of("SURVEY");
     public static final DecidingRule QUORUM = of("QUORUM");

@@ -6,7 +6,7 @@ import com.rechain.dao.tally.outcome.Present;
 import java.math.BigInteger;
 import java.util.stream.IntStream;
 
-/** The voters who could have voted, and the candidates who have withdrawn. Immutable. */
+/** The eligible voters' number and weight, and any withdrawn candidates. Immutable. */
 public final class Electorate {
     final Eligibility eligibility;
 
@@ -14,7 +14,7 @@ public final class Electorate {
         this.eligibility = eligibility;
     }
 
-    /** An electorate in which each voter has the weight 1. */
+    /** Creates an electorate in which each voter has a weight of 1. */
     public static Electorate of(long voters) {
         return builder(voters, BigInteger.valueOf(voters)).build();
     }
@@ -24,7 +24,7 @@ public final class Electorate {
         return new Builder(new Eligible(weight, voters));
     }
 
-    /** Adds the facts that only some votes need. {@link BallotBox#result} checks the numbers. */
+    /** Sets the facts that only some votes need. {@link BallotBox#result} validates them. */
     public static final class Builder {
         private Eligibility eligibility;
 
@@ -32,25 +32,25 @@ public final class Electorate {
             this.eligibility = eligibility;
         }
 
-        /** The voters who attend a meeting in person or by proxy, and their weight. */
+        /** Sets how many voters attend a meeting in person or by proxy, and their weight. */
         public Builder attendance(long voters, BigInteger weight) {
             eligibility = eligibility.withAttendance(new Present(voters, weight));
             return this;
         }
 
-        /** The number of voters without a ballot whose weight a delegate has cast. */
+        /** Sets how many voters cast no ballot, but had weight cast for them by a delegate. */
         public Builder represented(long voters) {
             eligibility = eligibility.withRepresented(voters);
             return this;
         }
 
-        /** The number of ballots cast by proxy holders who are not voters themselves. */
+        /** Sets how many ballots were cast by proxy holders who are not voters themselves. */
         public Builder proxyBallots(long ballots) {
             eligibility = eligibility.withProxyBallots(ballots);
             return this;
         }
 
-        /** The candidates who cannot be elected. Ballots that name them stay valid. */
+        /** Sets the option numbers of withdrawn candidates. Ballots that name them stay valid. */
         public Builder withdrawn(int... candidates) {
             eligibility = eligibility.withWithdrawn(IntStream.of(candidates).boxed().toList());
             return this;

@@ -36,7 +36,7 @@ public final class InvalidInputException extends IllegalArgumentException {
         return fault.place().isEmpty() ? fault.message() : fault.place() + ": " + fault.message();
     }
 
-    /** At least one problem. */
+    /** Returns the reasons why the input was refused. The list is never empty. */
     public List<Problem> problems() {
         return faults.stream()
                 .<Problem>map(

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads a result from its JSON document, which can hold values that no released enum has. */
+/** Implements {@link VoteResult} on the result's JSON, so that new codes need no enum. */
 record JsonResult(Rules rules, ObjectNode json) implements VoteResult {
     private record Check(Measure base, String measured, boolean isReached)
             implements ThresholdCheck {

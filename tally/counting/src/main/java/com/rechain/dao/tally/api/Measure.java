@@ -1,6 +1,11 @@
 package com.rechain.dao.tally.api;
 
-/** The quantity that a quorum counts, or the total of which a majority is a share. */
+/**
+ * The quantity that a quorum counts, or the total of which a majority is a share. Measures are
+ * weights, except for three numbers of voters: {@link #TURNOUT} (cast a ballot), {@link
+ * #PRESENT_OR_REPRESENTED} (cast a ballot, or a delegate did) and {@link #PRESENT} (attend a
+ * meeting in person or by proxy). {@link #FOR_AGAINST} and {@link #FOR_ABSTAIN} are sums.
+ */
 public final class Measure extends Term {
     public static final Measure CAST = of("CAST");
     public static final Measure FOR = of("FOR");

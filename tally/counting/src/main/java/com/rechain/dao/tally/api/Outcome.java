@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.api;
 
-/** How a vote has ended. */
+/** How a vote ended. A survey decides nothing, and ends as {@link #SURVEY_DONE}. */
 public final class Outcome extends Term {
     public static final Outcome SUCCEEDED = of("SUCCEEDED");
     public static final Outcome DEFEATED = of("DEFEATED");

@@ -8,6 +8,6 @@ public interface Problem {
     /** The stable name of the broken rule, such as {@code required}. */
     String code();
 
-    /** A sentence for people. Its wording can change. */
+    /** A human-readable explanation. Its wording can change between releases. */
     String message();
 }

@@ -4,8 +4,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of an open vocabulary. Later versions can add values, so compare with {@code equals} and
- * expect codes that have no constant.
+ * The base of enum-like types that can gain values in later versions. Compare them with {@code
+ * equals}, and expect codes that have no constant.
  */
 public abstract class Term {
     private final String code;

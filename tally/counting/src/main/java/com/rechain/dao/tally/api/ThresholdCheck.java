@@ -1,7 +1,8 @@
 package com.rechain.dao.tally.api;
 
-/** The comparison of a vote with one of its thresholds. */
+/** Shows whether a vote reached one of its thresholds, such as the quorum. */
 public interface ThresholdCheck {
+    /** The quantity that a quorum counts, or the total of which a majority is a share. */
     Measure base();
 
     /** The exact value that the vote has reached: a whole number, or a fraction such as 7/2. */

@@ -1,6 +1,10 @@
 package com.rechain.dao.tally.api;
 
-/** What happens if several options share the lead. */
+/**
+ * What happens in a tie: the proposal fails ({@link #DEFEAT}), the outcome is a tie ({@link
+ * #STATUS_QUO}), another vote follows ({@link #RUNOFF}), or lots are drawn from a published seed
+ * ({@link #SEEDED_DRAW}).
+ */
 public final class TiePolicy extends Term {
     public static final TiePolicy DEFEAT = of("DEFEAT");
     public static final TiePolicy STATUS_QUO = of("STATUS_QUO");

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The result of a vote. Options are given by their numbers, from 1. */
+/** The result of a vote. Options are identified by their numbers, starting at 1. */
 public interface VoteResult {
     Outcome outcome();
 
@@ -18,7 +18,7 @@ public interface VoteResult {
     /** The options that share the lead, or that are tied for the last seats. */
     List<Integer> tied();
 
-    /** The candidates who stand again; empty if no second round follows. */
+    /** The candidates who advance to a second round; empty if there is none. */
     List<Integer> secondRound();
 
     /** The number of seats that an election has left empty, for each reason. */
@@ -27,13 +27,14 @@ public interface VoteResult {
     /** The score of each option, in the order of the options, with at most 18 decimals. */
     List<BigDecimal> scores();
 
+    /** The number of ballots cast, including paper ballots. */
     long ballots();
 
     BigInteger castWeight();
 
     ThresholdCheck quorum();
 
-    /** Empty if the rules require no share in favour. */
+    /** The check of the required majority; empty if the rules require none. */
     Optional<ThresholdCheck> approval();
 
     /** Canonical JSON (RFC 8785) with every number that led to the result, such as all rounds. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The complete, valid rules of one vote. Immutable. */
+/** The validated rules of one vote: voting system, quorum, majority and so on. Immutable. */
 public final class VoteRules {
     final ExtendedRules rules;
 
@@ -22,7 +22,7 @@ public final class VoteRules {
         rules = InvalidInputException.valueOf(parsed);
     }
 
-    /** Starts from the defaults of a system. */
+    /** Returns a builder that starts from the voting system's default rules. */
     public static Builder builder(VoteSystem system) {
         return new Builder(system);
     }
@@ -50,7 +50,7 @@ public final class VoteRules {
         return VoteSystem.of(rules.base().system().code());
     }
 
-    /** The canonical text (RFC 8785). Store it with the vote. */
+    /** Returns the rules as canonical JSON (RFC 8785). Store this text with the vote. */
     public String toJson() {
         return rules.canonical();
     }
@@ -76,48 +76,48 @@ public final class VoteRules {
     }
 
     /**
-     * Collects the rules that differ from the defaults. The {@code set} methods reach every field
-     * of the JSON form by its path, such as {@code method.tieBreak}.
+     * Collects the rules that differ from the defaults. The {@code set} methods set any field of
+     * the rules' JSON by its path, such as {@code method.tieBreak}.
      */
     public static final class Builder {
         private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 
         private Builder(VoteSystem system) {
-            // Complete rules without an edition would be counted as those of an old vote.
+            // Without an edition, complete rules would be counted by the first, outdated edition.
             json.put("system", system.code()).put("edition", Edition.CURRENT.code());
         }
 
-        /** The participation that the vote needs. A share is taken of the electorate. */
+        /** Sets the participation that the vote needs. A fraction refers to the electorate. */
         public Builder quorum(Measure counted, Requirement needed) {
             return put("quorum", needed.toJson().put("base", counted.code()));
         }
 
-        /** The share of {@code total} that must be in favour. */
+        /** Sets the required majority: the share of {@code total} that must be in favour. */
         public Builder approval(Measure total, Requirement share) {
             return put("approval", share.toJson().put("base", total.code()));
         }
 
-        /** The weight that must be in favour, however much is against. */
+        /** Sets the minimum weight in favour, regardless of the weight against. */
         public Builder minimumApproval(Requirement needed) {
             return put("minimumApproval", needed.toJson());
         }
 
-        /** The share of {@code total} that stops a basic vote with the fourth option, the veto. */
+        /** Lets option 4 of a basic vote be a veto. This share of {@code total} blocks the vote. */
         public Builder veto(Measure total, Requirement share) {
             return put("veto", share.toJson().put("base", total.code()));
         }
 
-        /** {@link TiePolicy#SEEDED_DRAW} also needs the field {@code tieSeed}. */
+        /** Sets the tie policy. {@link TiePolicy#SEEDED_DRAW} also needs {@code tieSeed}. */
         public Builder ties(TiePolicy policy) {
             return set("ties", policy.code());
         }
 
-        /** The number of winners of an election by approval or STV. */
+        /** Sets the number of winners of an approval or STV election. */
         public Builder seats(int seats) {
             return set("method.seats", seats);
         }
 
-        /** The amount that a budget vote can spend, and the cost of each option. */
+        /** Sets the amount that a budget vote can spend, and the cost of each option. */
         public Builder budget(BigInteger amount, List<BigInteger> costs) {
             ArrayNode texts = json.arrayNode();
             costs.forEach(cost -> texts.add(cost.toString()));
@@ -128,7 +128,7 @@ public final class VoteRules {
             return put(path, json.textNode(Objects.requireNonNull(value)));
         }
 
-        /** Sets a quantity. Give the number of an option to {@link #setJson} instead. */
+        /** Sets a quantity, as a JSON string. For an option number, use {@link #setJson}. */
         public Builder set(String path, long value) {
             return set(path, Long.toString(value));
         }

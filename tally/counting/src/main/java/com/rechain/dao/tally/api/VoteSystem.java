@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.api;
 
-/** A voting system: what a ballot looks like, and how ballots decide. */
+/** A voting system, which defines the form of a ballot and how ballots are counted. */
 public final class VoteSystem extends Term {
     public static final VoteSystem BASIC = of("basic");
     public static final VoteSystem OPTIMISTIC = of("optimistic");

@@ -3,8 +3,7 @@ package com.rechain.dao.tally.ballot;
 import com.rechain.dao.tally.json.Sha256;
 
 /**
- * Stands for the choice of a secret ballot, in receipts and lists.
- *
+ * Replaces the choice of a secret ballot in receipts and lists.
  * @param hash the SHA-256 of the encrypted ballot, in hexadecimal
  */
 public record EncryptedChoice(String hash) {

@@ -16,10 +16,7 @@ public final class OptionTally implements Tally {
         Arrays.fill(this.options, Count.ZERO);
     }
 
-    /**
-     * A tally with these weights. Sums do not say how many ballots each option has, so the first
-     * gets all.
-     */
+    /** Builds a tally from sums. They lack ballots per option, so option 1 gets all ballots. */
     public static OptionTally of(Sums sums) {
         OptionTally tally = new OptionTally(sums.options().size());
         Arrays.setAll(

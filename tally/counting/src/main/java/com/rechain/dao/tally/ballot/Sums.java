@@ -5,11 +5,11 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * All that some voting systems need to know of the ballots, and all that a secret vote decrypts.
- *
+ * The totals of a vote. Some voting systems need nothing else, and a secret vote decrypts nothing
+ * else.
  * @param options the score of each option, in their order
  * @param blank the weight of the ballots that name no option
- * @param cast all ballots together
+ * @param cast the number and total weight of all ballots
  */
 public record Sums(List<BigInteger> options, BigInteger blank, Count cast) {
     public Sums {

@@ -63,10 +63,7 @@ public final class WeightedPatternTally implements Tally {
         return Map.copyOf(ballots);
     }
 
-    /**
-     * The counter that ballots of this choice and weight are counted under: {@code [choice,
-     * "weight"]}.
-     */
+    /** The key of the counter for this choice and weight: {@code [choice, "weight"]}. */
     public static String counter(Choice choice, BigInteger weight) {
         return CanonicalJson.text(
                 JsonNodeFactory.instance.arrayNode().add(choice.toJson()).add(weight.toString()));

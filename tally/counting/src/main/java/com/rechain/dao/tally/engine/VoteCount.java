@@ -51,15 +51,14 @@ public final class VoteCount {
         };
     }
 
-    /** Never true with an added rule, which could still change the outcome. */
+    /** Whether the vote may end now. False with any {@link AddedRule}, which could change it. */
     public boolean canEndEarly(Eligibility eligible) {
         return extended.added().isEmpty()
                 && system.endsEarly(tally, options, rules, eligible).isPresent();
     }
 
     /**
-     * The result document. Faults name their place as in a vote file.
-     *
+     * Computes the result as JSON. Faults use the field paths of a vote file.
      * @param paper the totals that tellers have counted; null if there are none
      */
     public Parsed<ObjectNode> result(

@@ -52,7 +52,7 @@ public final class ObjectReader {
         return object.has(field);
     }
 
-    /** Notes a fault for every field that is not in {@code known}. */
+    /** Records a fault for every field that is not in {@code known}. */
     public ObjectReader only(String... known) {
         Set<String> names = Set.copyOf(Arrays.asList(known));
         object.fieldNames()

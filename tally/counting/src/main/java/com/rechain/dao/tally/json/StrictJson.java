@@ -116,7 +116,7 @@ public final class StrictJson {
      */
     public static JsonParser stream(InputStream in) throws IOException {
         JsonParser parser = MAPPER.createParser(in);
-        // Within a stream, something follows every value but the last.
+        // Each value is read separately, so more tokens after it are no error.
         parser.setCodec(MAPPER.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS));
         return parser;
     }

@@ -16,11 +16,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The members who are present or represented. Desk, projector, result and minutes all use this
- * count.
- *
+ * The members who attend a meeting in person or by proxy. Check-in, the projector, the result and
+ * the minutes all use this count.
  * @param inPerson includes proxy holders without a vote of their own, whom {@code present} does not
- *     count
+ * count
  * @param represented absent members whose proxy holder is present
  */
 public record Attendance(List<UUID> inPerson, List<UUID> represented, Present present) {
@@ -31,8 +30,9 @@ public record Attendance(List<UUID> inPerson, List<UUID> represented, Present pr
     }
 
     /**
-     * @param own the electorate's own weights; people without an entry are guests, and do not count
-     * @param there all who are in, or have a ballot
+     * @param own each voter's own weight; people without an entry are guests, and do not count
+     * @param flows the weight that is delegated to proxy holders
+     * @param there the people who are checked in, or have cast a ballot
      */
     public static Attendance of(
             Map<UUID, BigInteger> own, Collection<Flow> flows, Set<UUID> there) {
@@ -59,9 +59,8 @@ public record Attendance(List<UUID> inPerson, List<UUID> represented, Present pr
     }
 
     /**
-     * The same between votes, when no flows are frozen.
-     *
-     * @param proxies from each giver to the holder
+     * Computes the attendance between votes, when no electorate is frozen.
+     * @param proxies maps each represented member to the proxy holder
      */
     public static Attendance of(
             Map<UUID, BigInteger> own, Map<UUID, UUID> proxies, Set<UUID> there) {

@@ -13,8 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Records who was in a meeting, and who held whose proxy, at any instant.
- *
+ * A meeting's attendance log: who was checked in, and who held whose proxy, at any time.
  * @param lines in the order in which they were entered
  */
 public record Journal(List<JournalLine> lines) {
@@ -36,7 +35,7 @@ public record Journal(List<JournalLine> lines) {
         return inDuring(instant, instant);
     }
 
-    /** The members who were in at any instant of a period, both ends included. */
+    /** The members who were checked in at any time in a period, both ends included. */
     public Set<UUID> inDuring(Instant from, Instant to) {
         Set<UUID> in = new HashSet<>();
         for (JournalLine line : until(to)) {
@@ -49,7 +48,7 @@ public record Journal(List<JournalLine> lines) {
         return in;
     }
 
-    /** Maps each giver to the proxy holder. Checking in ends the giver's proxy. */
+    /** Maps each represented member to the proxy holder. Checking in ends one's proxy. */
     public Map<UUID, UUID> proxiesAt(Instant instant) {
         Map<UUID, UUID> proxies = new HashMap<>();
         for (JournalLine line : until(instant)) {
@@ -62,10 +61,7 @@ public record Journal(List<JournalLine> lines) {
         return proxies;
     }
 
-    /**
-     * The file in the meeting's archive, if nothing was undone or carried over: {@link
-     * JournalFile}.
-     */
+    /** The text of the archived {@link JournalFile}, if no line was undone or carried over. */
     public String text() {
         return lines.stream().map(line -> line.canonical() + "\n").collect(Collectors.joining());
     }

@@ -13,18 +13,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal as its meeting's archive has it. Lines are only appended, so it also has those that
- * were undone, and those that undo them.
- *
+ * A meeting's attendance log as it is archived. It is append-only, so it also contains the lines
+ * that were undone, and the lines that undo them.
  * @param entries in the order in which they were entered
  */
 public record JournalFile(List<Entry> entries) {
 
     /**
      * A line of the file.
-     *
-     * @param undoes the number, from 1, of the earlier line that this one repeats and takes back
-     * @param postponed whether a postponement has taken it back, and not an officer
+     * @param undoes the number, from 1, of the earlier line that this one repeats and cancels
+     * @param postponed whether postponing the meeting canceled that line, rather than an officer
      * @param carriedFrom the earlier meeting in which a proxy was given
      */
     public record Entry(
@@ -72,7 +70,7 @@ public record JournalFile(List<Entry> entries) {
         return journal(_ -> true);
     }
 
-    /** The lines that would hold if only some of the entries had been made. */
+    /** The lines in effect if only the entries that match {@code isMade} existed. */
     public Journal journal(Predicate<Entry> isMade) {
         Set<Integer> undone =
                 entries.stream()

@@ -9,12 +9,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An arrival, a departure, or a change of a member's proxy.
- *
- * @param holderId the holder of a proxy
- * @param at when it was entered
- * @param heldAt when it happened, if it was entered afterwards
- * @param confirmedBy the second officer, for a proxy that its giver has not entered
+ * One line of a meeting's attendance log: an arrival, a departure, or a proxy change.
+ * @param holderId the proxy holder
+ * @param at when the line was entered
+ * @param heldAt when the event happened, if it was entered afterwards
+ * @param by the person who entered the line
+ * @param confirmedBy the second officer, if the member did not enter the proxy personally
  */
 public record JournalLine(
         Kind kind,

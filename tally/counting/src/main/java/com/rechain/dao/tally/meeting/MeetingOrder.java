@@ -43,19 +43,19 @@ public final class MeetingOrder {
 
     /** The rule that a step breaks. */
     public enum Breach {
-        /** A meeting begins with one notice, and then names its officers. */
+        /** A meeting must begin with exactly one notice, and then name its officers. */
         NOT_NOTICED,
-        /** Nothing follows the minutes. */
+        /** No step is allowed after the minutes. */
         FINISHED,
         /** A vote is opened once, and then ends once. */
         VOTE_OUT_OF_TURN,
         /** An item's next step, and the minutes, wait until its vote has ended. */
         VOTE_RUNNING,
-        /** An item is not amended once a vote on it has a result with ballots. */
+        /** An item cannot be amended once a vote on it has a result with ballots. */
         ITEM_VOTED,
-        /** The notice of a live meeting is not corrected once a vote has decided something. */
+        /** A live meeting's notice cannot be corrected once a vote has decided something. */
         MEETING_VOTED,
-        /** A second round follows a result. */
+        /** A second round needs a result of the first. */
         NO_FIRST_ROUND,
         /**
          * A postal meeting votes once on each item. Only a vote that stayed encrypted is repeated,
@@ -105,7 +105,7 @@ public final class MeetingOrder {
         return unlessSitting();
     }
 
-    /** A postal meeting's votes keep running: a correction leaves their terms unchanged. */
+    /** Corrects the notice. Postal votes may keep running, because their terms do not change. */
     public Optional<Breach> corrected() {
         List<Vote> all = isPostal ? List.of() : List.copyOf(votes.values());
         return unlessSitting()

@@ -12,9 +12,9 @@ public final class MeetingRules {
     private MeetingRules() {}
 
     /**
-     * The tally is hidden, invitees count, only the chair moves the end, and proxies are whole.
-     *
-     * @param proxyLimit 0 for no limit
+     * Adapts rules to an agenda item: the tally is hidden, invitees may vote, only the chair
+     * changes the end, and a proxy covers a member's whole weight.
+     * @param proxyLimit the most proxies that one person may hold; 0 for no limit
      */
     public static Rules ofItem(Rules wanted, boolean paper, long proxyLimit) {
         ObjectNode rules =
@@ -31,7 +31,7 @@ public final class MeetingRules {
         return Rules.parse(rules).orElseThrow();
     }
 
-    /** An open vote by simple majority, with the item's quorum, weights, proxies and paper. */
+    /** An amendment's rules: simple majority, not secret, and the item's quorum and proxies. */
     public static Rules ofAmendment(Rules item) {
         ObjectNode rules =
                 item.toJson()

@@ -6,7 +6,7 @@ import com.rechain.dao.tally.json.CanonicalJson;
 import com.rechain.dao.tally.json.Sha256;
 import java.util.List;
 
-/** Identifies one wording of an item, from the notice through its amendments to the vote. */
+/** Hashes one version of an agenda item's text, to trace it from notice to vote. */
 public final class TextHash {
 
     private TextHash() {}

@@ -19,14 +19,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Slips or hands that tellers have counted without names, in the smallest unit of weight.
- *
+ * The totals of anonymous paper ballots or raised hands, in the smallest unit of weight.
  * @param totals one for each option
- * @param blank with the spoiled slips; this weight is cast, and abstains
+ * @param blank the weight of blank and spoiled ballots, which counts as cast and abstaining
  */
 public record Urn(List<BigInteger> totals, BigInteger blank) {
 
-    /** The only field in the choice of a ballot that is in an urn. */
+    /** The only JSON field in the choice of an anonymous paper ballot. */
     public static final String FIELD = "paper";
 
     public Urn {
@@ -38,12 +37,12 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
         return VotingSystem.of(rules.system()) instanceof SecretSystem;
     }
 
-    /** The canonical choice of a ballot in the urn whose record has this hash. */
+    /** The placeholder choice of such a ballot, with the hash of the tellers' record. */
     public static String choice(String paperHash) {
         return "{\"" + FIELD + "\":\"" + paperHash + "\"}";
     }
 
-    /** Empty if valid slips of this weight together can give these totals. */
+    /** Checks that valid ballots of this total weight can give these totals; empty if so. */
     public List<Fault> faults(Rules rules, int options, BigInteger weight) {
         if (!isPossible(rules)) {
             return fault(
@@ -90,8 +89,7 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
     }
 
     /**
-     * Decides an open vote.
-     *
+     * Decides a vote that is not secret.
      * @param others the ballots that are not in the urn
      */
     public Decision decide(Rules rules, Tally others, Count inUrn, Eligibility eligible) {
@@ -112,8 +110,9 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
     }
 
     /**
-     * Decides a secret vote unless its totals are to be decrypted. The totals of an urn are public
-     * and hide no encrypted ballot, so its ballots do not count towards {@code leastBallots}.
+     * Decides a secret vote without decryption; empty if it must be decrypted. Paper totals are
+     * public and hide no encrypted ballot, so their ballots do not count towards {@code
+     * leastBallots}.
      */
     public Optional<Ruling> withoutDecrypting(
             Rules rules, Count encrypted, Count inUrn, Eligibility eligible) {

@@ -1,9 +1,9 @@
 /**
  * The arithmetic of a general meeting, which services and verifiers share. The {@link
- * com.rechain.dao.tally.meeting.Journal} says who is in and who holds proxies, {@link
- * com.rechain.dao.tally.meeting.Attendance} makes the number of those present or represented from
- * that, and an {@link com.rechain.dao.tally.meeting.Urn} adds the totals of tellers to a count.
- * {@link com.rechain.dao.tally.meeting.MeetingOrder} says which step may come next.
+ * com.rechain.dao.tally.meeting.Journal} logs check-ins and proxies, {@link
+ * com.rechain.dao.tally.meeting.Attendance} derives who is present or represented, and an {@link
+ * com.rechain.dao.tally.meeting.Urn} adds paper totals to a count. {@link
+ * com.rechain.dao.tally.meeting.MeetingOrder} says which step may come next.
  */
 @NullMarked
 package com.rechain.dao.tally.meeting;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An electorate with proxies, withdrawals or attendance. It is not public, so it can gain
- * components.
+ * An {@link Eligibility} with proxy ballots, withdrawals or attendance. It is not public, so it can
+ * gain components.
  */
 record AdjustedEligibility(
         BigInteger weight,

@@ -30,12 +30,12 @@ public record Arithmetic(
         return new Arithmetic(base, measured, whole, share, how);
     }
 
-    /** Whether the participation is enough. */
+    /** Compares the participation with the quorum. */
     public static Arithmetic quorum(QuorumRule rule, Measures measures) {
         return quorum(rule, measures, measures.eligible());
     }
 
-    /** The same with the attendance of a meeting. */
+    /** Compares the participation with the quorum, using a meeting's attendance. */
     public static Arithmetic quorum(QuorumRule rule, Measures measures, Eligibility eligible) {
         Rational measured =
                 measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots));
@@ -52,7 +52,7 @@ public record Arithmetic(
         };
     }
 
-    /** Whether the weight in favour is enough. */
+    /** Compares the weight in favour with the required majority. */
     public static Arithmetic approval(ApprovalRule rule, Measures measures) {
         return approval(rule, measures, measures.eligible());
     }
@@ -66,7 +66,7 @@ public record Arithmetic(
                 rule.comparison());
     }
 
-    /** Whether the minimum weight is in favour, however much is against. */
+    /** Compares the weight in favour with its minimum, regardless of the weight against. */
     public static Arithmetic minimum(MinimumApproval rule, Measures measures) {
         return switch (rule.threshold()) {
             case Threshold.Amount(BigInteger amount) ->
@@ -81,7 +81,7 @@ public record Arithmetic(
         };
     }
 
-    /** Whether enough was against with veto. */
+    /** Compares the weight of the veto ballots with the veto threshold. */
     public static Arithmetic veto(VetoRule rule, Measures measures) {
         return of(
                 rule.base().code(),

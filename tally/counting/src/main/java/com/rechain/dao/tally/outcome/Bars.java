@@ -5,11 +5,10 @@ import com.rechain.dao.tally.rules.Rules;
 import java.util.Optional;
 
 /**
- * The thresholds of a vote, each compared with what the vote has reached.
- *
- * @param quorum the participation that is needed or, over {@link QuorumBase#AGAINST}, the objection
- *     that rejects
- * @param approval empty if the rules do not have this threshold; the same is true for the others
+ * The thresholds ("bars") of a vote, each compared with what the vote has reached.
+ * @param quorum the required participation or, with {@link QuorumBase#AGAINST}, the weight against
+ * that rejects the proposal
+ * @param approval empty if the rules do not have this threshold; likewise the others
  */
 public record Bars(
         Arithmetic quorum,
@@ -21,7 +20,7 @@ public record Bars(
         return of(rules, measures, measures.eligible());
     }
 
-    /** The same with the attendance of a meeting. */
+    /** Compares all thresholds, using a meeting's attendance. */
     public static Bars of(Rules rules, Measures measures, Eligibility eligible) {
         return new Bars(
                 Arithmetic.quorum(rules.quorum(), measures, eligible),
@@ -38,7 +37,7 @@ public record Bars(
         return new Bars(quorum, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Whether enough is in favour. */
+    /** Whether the weight in favour reaches both the majority and the minimum. */
     public boolean approved() {
         return holds(approval) && holds(minimum);
     }
@@ -48,7 +47,7 @@ public record Bars(
     }
 
     /**
-     * Whether the weight in favour is exactly the required share, and nothing else is missing. If
+     * Whether the weight in favour equals the required share exactly, and reaches the minimum. If
      * the share is one half, this is a tie.
      */
     public boolean isLevel() {

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** The eligible voters and candidates. Begin with an {@link Eligible}, and add what applies. */
+/** The eligible voters and candidates. Start with an {@link Eligible}, and add the rest. */
 public sealed interface Eligibility permits Eligible, AdjustedEligibility {
     /** The weight of all voters together. */
     BigInteger weight();
@@ -16,8 +16,8 @@ public sealed interface Eligibility permits Eligible, AdjustedEligibility {
     long represented();
 
     /**
-     * How many ballots are of proxies without a vote of their own. These are not among the voters,
-     * and no quorum of members counts them.
+     * The number of ballots cast by proxy holders without a vote of their own. They are not among
+     * the voters, and no quorum of members counts them.
      */
     default long proxyBallots() {
         return 0;
@@ -28,7 +28,7 @@ public sealed interface Eligibility permits Eligible, AdjustedEligibility {
         return List.of();
     }
 
-    /** Empty outside a meeting. Rules that count those present then count the ballots. */
+    /** A meeting's attendance. If empty, rules that count attendance use the ballots. */
     default Optional<Present> attendance() {
         return Optional.empty();
     }
@@ -58,7 +58,7 @@ public sealed interface Eligibility permits Eligible, AdjustedEligibility {
                 weight(), voters(), represented(), proxyBallots(), candidates, attendance());
     }
 
-    /** How many of the voters have cast one of these ballots. */
+    /** The number of voters who cast one of these ballots, excluding proxy ballots. */
     default long present(Count cast) {
         // A live tally reads the two numbers separately, so they can disagree.
         return Math.max(0, cast.ballots() - proxyBallots());

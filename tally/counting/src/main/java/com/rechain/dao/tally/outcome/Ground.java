@@ -39,8 +39,8 @@ public record Ground(Rule rule, List<Integer> options) {
     }
 
     /**
-     * Leaves out what the document says itself, such as the thresholds of a single winner.
-     *
+     * Derives the grounds from a result. Omits those that the document already states, such as the
+     * thresholds of a single winner.
      * @param result a result document, such as {@link ResultJson} writes
      */
     public static List<Ground> of(Rules rules, JsonNode result) {

@@ -25,9 +25,7 @@ public record Measures(
         Count cast,
         Eligible eligible) {
 
-    /**
-     * Ballots of proxies without a vote of their own count with their weight, but not in number.
-     */
+    /** Counts the weight of proxy holders' ballots, but only voters in the number of ballots. */
     public Measures(
             Rational inFavour,
             Rational against,
@@ -53,7 +51,7 @@ public record Measures(
         return ofSums(tally.sums(), eligible);
     }
 
-    /** The same from sums. Blank weight abstains. */
+    /** The measures of a vote for or against, from sums. Blank ballots count as abstaining. */
     public static Measures ofSums(Sums sums, Eligibility eligible) {
         List<Rational> scores = sums.scores();
         Rational vetoing = score(scores, 4);

@@ -20,7 +20,7 @@ public final class ResultJson {
         return of(rules, choices, eligible, Ruling.counted(decision));
     }
 
-    /** The same with proxies, withdrawals or totals that stay encrypted. */
+    /** Also supports proxy ballots, withdrawals, and totals that stay encrypted. */
     public static ObjectNode of(
             Rules rules, List<String> choices, Eligibility eligible, Ruling ruling) {
         Decision decision = ruling.decision();

@@ -10,7 +10,7 @@ import java.util.List;
 public final class SecondRound {
     private SecondRound() {}
 
-    /** Empty if no second round follows. */
+    /** Returns the candidates who advance; empty if no second round follows. */
     public static List<Integer> candidates(Rules rules, Eligibility eligible, Decision decision) {
         if (!(decision.trace() instanceof Trace.Election(int seats, _, var tooFew))
                 || !rules.hasSecondRound()

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the thresholds that the options of an election or a budget have missed. Their document only
- * says that an option has too few votes.
+ * Finds which threshold each losing option of an election or a budget vote missed. The result
+ * document only says that an option has too few votes.
  */
 record Shortfalls(Rules rules, JsonNode result) {
 
     List<Ground> all() {
-        // Other systems can have scores that are not whole.
+        // Return early: other systems can have fractional scores, which this class cannot parse.
         if (tooFew().isEmpty()) {
             return List.of();
         }
@@ -31,7 +31,7 @@ record Shortfalls(Rules rules, JsonNode result) {
                 ground(Rule.MINIMUM, voted, one -> isMissed(bars(one).minimum())));
     }
 
-    /** Empty if all seats are filled: the losers were then outvoted by other candidates. */
+    /** The options with too few votes. Empty if all seats are filled: they were just outvoted. */
     private List<Integer> tooFew() {
         JsonNode election = result.path("election");
         boolean hasRoom =

@@ -21,7 +21,7 @@ public final class Apportionment {
 
     private Apportionment() {}
 
-    /** The remainder that a part lost by rounding down, and its order among equal losses. */
+    /** A part's rounding remainder, and the hash ({@code lot}) that orders equal remainders. */
     private record Claim(int index, BigInteger remainder, byte[] lot) {
         private static final Comparator<Claim> ORDER =
                 Comparator.comparing(Claim::remainder)
@@ -45,7 +45,7 @@ public final class Apportionment {
         return divide(weight, WHOLE, shares, i -> lot(ownerId, delegates.get(i)));
     }
 
-    /** Reduces flows to one delegate in proportion, so that their sum is {@code most}. */
+    /** Scales down the flows to one delegate, so that their sum is {@code most}. */
     static List<Flow> reduced(List<Flow> flows, BigInteger most) {
         List<BigInteger> amounts = flows.stream().map(Flow::amount).toList();
         List<BigInteger> less =

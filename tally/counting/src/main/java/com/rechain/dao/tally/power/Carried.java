@@ -15,7 +15,7 @@ import java.util.UUID;
 public final class Carried {
     private Carried() {}
 
-    /** The weight of every ballot if exactly {@code voted} have voted, in any order. */
+    /** Returns each ballot's weight, given the set of members who have voted. */
     public static Map<UUID, BigInteger> by(
             Map<UUID, BigInteger> own, Collection<Flow> flows, Set<UUID> voted) {
         Map<UUID, BigInteger> carried = new HashMap<>();
@@ -29,8 +29,8 @@ public final class Carried {
     }
 
     /**
-     * The weight that the vote of {@code voter} takes from other voters, if {@code before} have
-     * voted already.
+     * Returns the weight that each delegate loses when {@code voter} votes after the members in
+     * {@code before}.
      */
     public static Map<UUID, BigInteger> taken(
             Collection<Flow> flows, Set<UUID> before, UUID voter) {

@@ -6,7 +6,7 @@ import java.util.UUID;
 /** Passes a part of the delegator's weight to the delegate. */
 public record Delegation(UUID delegatorId, UUID delegateId, Scope scope, int basisPoints) {
 
-    /** The whole, in basis points. */
+    /** 100 %, in basis points. */
     public static final int WHOLE = 10_000;
 
     private static final BigInteger ALL = BigInteger.valueOf(WHOLE);

@@ -37,10 +37,7 @@ public record Flow(UUID ownerId, List<Hop> path, BigInteger amount) {
         return path.getLast().delegateId();
     }
 
-    /**
-     * The members whose own vote takes it from the last delegate: the owner and all earlier
-     * delegates.
-     */
+    /** The owner and all earlier delegates. If one votes, the last delegate loses the weight. */
     public List<UUID> via() {
         List<UUID> via = new ArrayList<>();
         via.add(ownerId);
@@ -53,7 +50,7 @@ public record Flow(UUID ownerId, List<Hop> path, BigInteger amount) {
                 || path.stream().anyMatch(hop -> hop.delegateId().equals(member));
     }
 
-    /** The {@code part} of this that the last delegate passes on. */
+    /** Extends the path by one delegation, which passes on {@code part} of the amount. */
     Flow handedOn(Delegation delegation, BigInteger part) {
         List<Hop> longer = new ArrayList<>(path);
         longer.add(Hop.by(delegation));

@@ -10,11 +10,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proposal for which delegations are looked up. For each delegator, only the delegations of the
- * narrowest scope apply: proposal before topic before space before everything, as in {@code
- * LiquidFeedback} and Snapshot's overriding strategy. Of several topics, the one applies whose
- * label the proposal names first.
- *
+ * Selects the delegations that apply to a proposal. For each delegator, only those of the narrowest
+ * scope apply: proposal before topic before space before everything, as in {@code LiquidFeedback}
+ * and Snapshot's overriding strategy. Among several topics, the proposal's first matching label
+ * wins.
  * @param proposalId null for any proposal with these labels
  */
 public record Occasion(@Nullable UUID proposalId, List<String> labels) {

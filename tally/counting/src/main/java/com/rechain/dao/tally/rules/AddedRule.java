@@ -8,8 +8,9 @@ import com.rechain.dao.tally.json.ObjectReader;
 import java.util.List;
 
 /**
- * A rule that the released types cannot express. It has its own top-level field in the JSON of the
- * rules. {@link Rules#parse} refuses that field, and the package {@code api} serves it. Internal.
+ * The internal extension point for rules that the released {@link Rules} record cannot express.
+ * Each has its own top-level field in the rules' JSON. {@link Rules#parse} refuses that field; the
+ * package {@code api} accepts it.
  */
 public interface AddedRule {
     /** Every added rule, in the order in which they are applied. */
@@ -28,7 +29,7 @@ public interface AddedRule {
      */
     void apply(JsonNode value, Tally tally, ObjectNode result);
 
-    /** The faults with which the released API refuses rules that use one of {@code known}. */
+    /** Returns a fault for each rule of {@code known} that the JSON uses. */
     static List<Fault> refusals(JsonNode rules, List<AddedRule> known) {
         return known.stream()
                 .filter(rule -> rules.has(rule.field()))

@@ -29,7 +29,7 @@ public record DefaultOption(
         majorities = Collections.unmodifiableSortedMap(new TreeMap<>(majorities));
     }
 
-    /** Its number in a vote with this number of options. */
+    /** The default option's number in a vote with this many options. */
     public int among(int options) {
         return option == null ? options : option;
     }
@@ -45,7 +45,7 @@ public record DefaultOption(
         return majorities.getOrDefault(other, Ratio.ONE);
     }
 
-    /** Whether options are compared with it before the winner is determined. */
+    /** Whether each option must first beat the default option, by a quorum or a majority. */
     public boolean isHurdle() {
         return quorum != null || !majorities.isEmpty();
     }

@@ -8,8 +8,8 @@ import com.rechain.dao.tally.json.Coded;
  */
 public enum Edition implements Coded {
     /**
-     * Rules without an edition. If nothing else breaks a tie, the order of the list does, and the
-     * result does not say so.
+     * Rules without an edition. The order of the options is the last tie-break, and the result does
+     * not report it.
      */
     FIRST("1"),
     /**
@@ -32,7 +32,7 @@ public enum Edition implements Coded {
         return code;
     }
 
-    /** Whether the edition makes a difference for such votes. */
+    /** Whether the editions count differently with this system and tie rule. */
     static boolean matters(SystemName system, TieRule ties) {
         return switch (system) {
             case RANKED_CHOICE, STV, BUDGET -> true;

@@ -2,7 +2,7 @@ package com.rechain.dao.tally.rules;
 
 import com.rechain.dao.tally.json.ObjectReader;
 
-/** Checks that the rules for a chair, paper, proxies and attendance fit the other rules. */
+/** Checks that a meeting's rules (chair, paper ballots, proxies) fit a vote's other rules. */
 final class MeetingConsistency {
 
     private MeetingConsistency() {}

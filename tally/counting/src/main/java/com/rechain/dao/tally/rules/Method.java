@@ -95,9 +95,7 @@ public sealed interface Method {
     record Approving(boolean none) implements Method {}
 
     /**
-     * Approval that fills seats: tick up to some candidates, and those with the most votes are
-     * elected.
-     *
+     * Approval voting that fills seats: the candidates with the most votes are elected.
      * @param none whether a ballot can be blank
      * @param mostApprovals how many candidates a ballot can name
      * @param shuffled whether each voter sees the candidates in another order

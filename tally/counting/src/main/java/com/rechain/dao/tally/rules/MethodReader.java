@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads the {@link Method} of a system; empty after a fault. */
+/** Reads a voting system's settings ({@link Method}) from JSON; empty after a fault. */
 final class MethodReader {
 
     private static final int MAX_APPROVALS = 500;
@@ -48,7 +48,7 @@ final class MethodReader {
                         : seats;
         boolean shuffled = reader.has("shuffled") && reader.flag("shuffled").orElse(false);
         if (reader.has("secondRound")) {
-            // Only checked here: the value is one of the provisions.
+            // Only validated here: ProvisionsReader stores the value.
             reader.flag("secondRound");
         }
         return complete(
@@ -100,7 +100,7 @@ final class MethodReader {
         return how.map(tieBreak -> new Level(tieBreak, null));
     }
 
-    // Each missing or wrong field has been noted as a fault.
+    // Builds the method unless the reader has a fault, so all fields are then present.
     static Optional<Method> complete(ObjectReader reader, Supplier<Method> method) {
         return reader.isFaultless() ? Optional.of(method.get()) : Optional.empty();
     }

@@ -6,9 +6,9 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The weight that must prefer an option to the default option: an amount, or a multiple of the
- * square root of all eligible weight. Debian needs 3·Q, and Q is half the root of the number of its
- * developers: that is one and a half roots. Squares are compared, so no root has to be calculated.
+ * The weight that must prefer an option to the default option ("none of the others"): an amount, or
+ * a multiple of the square root of all eligible weight. Debian, for example, requires 1.5 ×
+ * √developers. Squares are compared, so no root has to be calculated.
  */
 public sealed interface OptionQuorum {
 

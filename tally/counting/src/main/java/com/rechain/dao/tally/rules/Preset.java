@@ -38,8 +38,8 @@ public enum Preset implements Coded {
             null,
             ChangeOfVote.NONE),
     /**
-     * Aragon's majority voting: support above a half, strictly; a tenth takes part; a tenth of all
-     * is in favour; votes may be replaced.
+     * Aragon's majority voting: more for than against, a quorum of 10 %, and 10 % of all eligible
+     * weight in favour. Votes may be replaced.
      */
     ARAGON_MAJORITY(
             "aragon-majority",
@@ -47,10 +47,7 @@ public enum Preset implements Coded {
             ApprovalRule.SIMPLE_MAJORITY,
             new MinimumApproval(Comparison.GE, share(1, 10)),
             ChangeOfVote.UNTIL_CLOSE),
-    /**
-     * DAO DAO's single choice: a fifth takes part, abstentions included; a strict majority of the
-     * rest.
-     */
+    /** DAO DAO's single choice: a quorum of 20 % with abstentions, and more for than against. */
     DAO_DAO_SINGLE(
             "dao-dao-single",
             quorum(QuorumBase.CAST, share(20, 100)),
@@ -65,8 +62,8 @@ public enum Preset implements Coded {
             new MinimumApproval(Comparison.GE, share(60, 100)),
             ChangeOfVote.UNTIL_CLOSE),
     /**
-     * Cosmos' x/gov: 33.4 % takes part, more than half of what does not abstain is for, and more
-     * than 33.4 % with veto, of all that is cast, brings it down. Votes may be replaced.
+     * Cosmos' x/gov: a quorum of 33.4 %, and more for than against. Vetoes of more than 33.4 % of
+     * the weight cast defeat the proposal. Votes may be replaced.
      */
     COSMOS_GOV(
             "cosmos-gov",
@@ -79,10 +76,10 @@ public enum Preset implements Coded {
                             new VetoRule(ApprovalBase.CAST, Comparison.GT, Fraction.of(334, 1000)),
                             null))),
     /**
-     * Debian's general resolutions (Constitution, A.5): Schulze by winning votes; ballots may leave
-     * options out, which then share the last place; the last option is the default one, over which
-     * each other needs one and a half roots of all eligible and a strict majority. For a
-     * supermajority name the option in {@code majorities}.
+     * Debian's general resolutions (Constitution, A.5): Schulze by winning votes. Unranked options
+     * share the last place. The last option is the default option; every other one must beat it by
+     * a strict majority, with at least 1.5 × √(eligible weight). For a supermajority, name the
+     * option in {@code majorities}.
      */
     DEBIAN(
             "debian",

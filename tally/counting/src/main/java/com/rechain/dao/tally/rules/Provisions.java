@@ -86,7 +86,7 @@ public record Provisions(
                 null);
     }
 
-    /** Provisions with the weights of the space, under which a single ballot is decrypted. */
+    /** Provisions with the space's weights, and no minimum number of ballots to decrypt. */
     public Provisions(
             @Nullable VetoRule veto,
             @Nullable DefaultOption defaultOption,

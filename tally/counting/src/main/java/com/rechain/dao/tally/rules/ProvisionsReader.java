@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@link Provisions}. All fields are optional. */
+/** Reads the optional parts of a vote's rules ({@link Provisions}) from JSON. */
 final class ProvisionsReader {
 
     private static final long MINUTES_OF_A_YEAR = 366L * 24 * 60;

@@ -8,7 +8,7 @@ import com.rechain.dao.tally.rules.Method.Strength;
 import com.rechain.dao.tally.rules.Method.Unranked;
 import java.util.Optional;
 
-/** Reads the methods of systems that compare ranks. */
+/** Reads the settings of Borda (positions), Copeland (duels) and Schulze (paths) votes. */
 final class RankingReader {
 
     private RankingReader() {}

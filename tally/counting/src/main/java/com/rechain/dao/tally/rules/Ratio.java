@@ -5,7 +5,7 @@ import com.rechain.dao.tally.json.ObjectReader;
 import java.math.BigInteger;
 import java.util.Optional;
 
-/** How many times one number is another: any exact ratio, also above one. */
+/** An exact ratio. Unlike a {@link Fraction}, it can be greater than one. */
 public record Ratio(BigInteger numerator, BigInteger denominator) {
 
     public static final Ratio ONE = new Ratio(BigInteger.ONE, BigInteger.ONE);

@@ -224,7 +224,7 @@ public record Rules(
         return json;
     }
 
-    /** The same rules for a new vote. */
+    /** Returns a copy with the current edition, for a new vote. */
     public Rules renewed() {
         return new Rules(
                 system,
@@ -290,7 +290,7 @@ public record Rules(
         return provisions.mostOwners();
     }
 
-    /** Whether the rules need the officers or the journal of a meeting. */
+    /** Whether the rules work only in a meeting, with its officers and attendance log. */
     public boolean needsMeeting() {
         return allowsPaper() || mostOwners() > 0 || countsPresent();
     }
@@ -314,9 +314,7 @@ public record Rules(
         return seats() > 0;
     }
 
-    /**
-     * The candidates among so many options: all but the default option. Only an election has any.
-     */
+    /** The option numbers of an election's candidates: all but the default option. */
     public List<Integer> candidates(int options) {
         DefaultOption none = provisions.defaultOption();
         return IntStream.rangeClosed(1, isElection() ? options : 0)

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** Reads the methods of systems that count in rounds. */
+/** Reads the settings of instant-runoff and STV votes, which count in rounds. */
 final class RunoffReader {
 
     private static final int MAX_SEATS = 499;

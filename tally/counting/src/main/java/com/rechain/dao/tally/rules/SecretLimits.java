@@ -4,18 +4,18 @@ import java.math.BigInteger;
 
 /** How large a secret vote can be. */
 public final class SecretLimits {
-    /** Each answer costs the voter's phone and the server a proof. */
+    /** The maximum answers per ballot. Each needs a proof, which is slow on a phone. */
     public static final int ANSWERS = 100;
 
-    /** Each voter gets a credential when the vote opens. */
+    /** The maximum number of voters. Each gets a credential when the vote opens. */
     public static final int VOTERS = 100_000;
 
-    /** All weight together, in its smallest unit. Decrypting a total means searching for it. */
+    /** The maximum total weight, in its smallest unit. Decryption searches for each total. */
     public static final BigInteger WEIGHT = BigInteger.TEN.pow(11);
 
     private SecretLimits() {}
 
-    /** The answers of a ballot under these rules. */
+    /** The number of encrypted answers on a ballot: one per option, or per option and score. */
     public static long answers(Rules rules, int options) {
         return rules.method() instanceof Method.Scoring(long most) ? (most + 1) * options : options;
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads a {@link TokenRule}, and checks that the other rules fit it. */
+/** Reads the ERC-20 part of the rules ({@link TokenRule}), and checks that the rest fits. */
 final class TokenReader {
 
     private static final Pattern ADDRESS = Pattern.compile("0x[0-9a-f]{40}");

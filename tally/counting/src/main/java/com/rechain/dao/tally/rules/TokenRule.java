@@ -75,9 +75,7 @@ public record TokenRule(
                 .orElseGet(() -> new Parsed.Refused<>(reader.faults()));
     }
 
-    /**
-     * The most decimals with which the whole supply fits into a secret vote; 0 if it never fits.
-     */
+    /** The most decimals at which the total supply fits a secret vote's limit; 0 if none do. */
     public static int weightDecimalsFor(BigInteger supply, int decimals) {
         int kept = Math.min(decimals, MOST_WEIGHT_DECIMALS);
         while (kept > 0 && dropDigits(supply, decimals - kept).compareTo(SecretLimits.WEIGHT) > 0) {
@@ -126,7 +124,7 @@ public record TokenRule(
                 .filter(delegate -> !delegate.equals(holder) && !excludes(delegate));
     }
 
-    /** The block of a vote is the last one at or before this time. */
+    /** The snapshot time. Balances are read at the last block at or before it. */
     public Instant readAt(Instant startsAt) {
         return startsAt.minusSeconds(leadSeconds);
     }

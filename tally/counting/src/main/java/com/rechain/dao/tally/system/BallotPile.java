@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /**
- * The ballots that count for one option, each with the part of its weight that was passed on to it.
- * There are few different parts, so most additions are of whole numbers and not of fractions.
+ * The ballots that count for one option in a count by rounds, each with the fraction of its weight
+ * that was transferred. Weights are summed per fraction, which keeps most additions to whole
+ * numbers.
  */
 final class BallotPile {
 

@@ -19,10 +19,10 @@ import java.util.function.Predicate;
 
 /**
  * Checks whether the votes that are still missing could change the outcome. The remaining weight
- * can go for, against, to abstentions or to a veto, in any mixture, on one ballot or on many. These
- * possibilities form a polytope, and every threshold is linear in it. So a threshold that holds at
- * all corners holds everywhere, and one that fails at all corners fails everywhere. The outcome is
- * settled if the corners alone prove it. If in doubt, the vote goes on.
+ * can go for, against, to abstentions or to a veto, in any mixture, on one ballot or on many. Every
+ * threshold is linear, so it is enough to test the extreme cases ("corners"): a threshold that
+ * holds in all of them always holds, and one that fails in all of them always fails. If the corners
+ * do not prove the outcome, the vote goes on.
  */
 final class EarlyDecision {
 

@@ -5,7 +5,7 @@ import com.rechain.dao.tally.outcome.Trace;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Weight that no longer counts, by the reason why its ballots dropped out. */
+/** The weight of ranked ballots that no longer count, by the reason why they dropped out. */
 final class InactiveWeight {
 
     private final Map<TransferableBallot.Place, Rational> weights =

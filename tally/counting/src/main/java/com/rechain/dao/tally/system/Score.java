@@ -15,8 +15,8 @@ import com.rechain.dao.tally.rules.SystemName;
 import java.math.BigInteger;
 
 /**
- * Points from 0 to the rules' most for each option: score_i = Σ w_v · points_vi (range voting).
- * Options that a ballot does not name get nothing.
+ * Score (range) voting: a ballot gives each option from 0 to the rules' maximum points, and score_i
+ * = Σ w_v · points_vi. Options that a ballot does not name get nothing.
  */
 public record Score() implements VotingSystem, SecretSystem {
 

@@ -23,12 +23,12 @@ import java.util.Optional;
 public final class SealedDecision {
     private SealedDecision() {}
 
-    /** Empty if the totals are to be decrypted. */
+    /** Returns the decision if it needs no decryption; empty if the totals must be decrypted. */
     public static Optional<Ruling> of(Rules rules, int options, Count cast, Eligibility eligible) {
         return of(rules, options, cast, cast.ballots(), eligible);
     }
 
-    /** The same for a vote in which only some of the ballots are {@code encrypted}. */
+    /** As above, for a vote in which only {@code encrypted} of the ballots are encrypted. */
     public static Optional<Ruling> of(
             Rules rules, int options, Count cast, long encrypted, Eligibility eligible) {
         if (cast.isZero()) {
@@ -37,7 +37,7 @@ public final class SealedDecision {
             return Optional.of(
                     Ruling.counted(SecretSystem.of(rules).decide(none, rules, eligible)));
         }
-        // The choices are unknown, so all weight counts for whatever the quorum measures.
+        // The choices are unknown, so assume the best case: all weight counts for the quorum.
         Rational all = Rational.of(cast.weight());
         Arithmetic quorum =
                 Arithmetic.quorum(

@@ -34,10 +34,7 @@ final class SeatsCount {
     private final InactiveWeight inactive = new InactiveWeight();
     private final TieBreaker tieBreaker;
 
-    /**
-     * The candidates on any ballot, if withdrawals have left a seat for each. They need no first
-     * rank.
-     */
+    /** Candidates ranked on any ballot, if withdrawals left a seat for each. They win unopposed. */
     private final Set<Integer> unopposed = new HashSet<>();
 
     SeatsCount(int options, Method.Seats rules, Edition edition, List<Integer> withdrawn) {
@@ -144,8 +141,7 @@ final class SeatsCount {
     }
 
     /**
-     * Passes on the greatest surplus. Of equal ones, takes that of the option that would be
-     * eliminated last.
+     * Transfers the greatest surplus. In a tie, it picks the option that would be eliminated last.
      */
     private void transfer(SortedMap<Integer, Rational> shown, List<Integer> now, Rational quota) {
         Rational most =
@@ -196,7 +192,7 @@ final class SeatsCount {
         return false;
     }
 
-    /** Elects all remaining options except {@code equals}, for which there is one seat too few. */
+    /** Elects all remaining options except the tied ones, for which there is one seat too few. */
     private void tie(
             List<Integer> equals,
             SortedMap<Integer, Rational> shown,

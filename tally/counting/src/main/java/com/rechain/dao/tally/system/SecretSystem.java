@@ -10,13 +10,14 @@ import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 
-/** A {@link SummedSystem} that also handles proxies and withdrawals, as all in this library do. */
+/**
+ * A voting system that can decide from totals alone, as secret and paper votes require. It extends
+ * {@link SummedSystem} with proxy ballots and withdrawals.
+ */
 public interface SecretSystem extends SummedSystem {
     Decision decide(Sums sums, Rules rules, Eligibility eligible);
 
-    /**
-     * Only an urn has blanks where a ballot names one option, so this overload ignores them there.
-     */
+    /** In one-option systems only paper ballots can be blank, so this overload ignores blanks. */
     @Override
     default Decision decide(Sums sums, Rules rules, Eligible eligible) {
         boolean namesOneOption =
@@ -31,7 +32,7 @@ public interface SecretSystem extends SummedSystem {
         return (SecretSystem) VotingSystem.of(rules.system());
     }
 
-    /** The sums of a tally of open ballots. */
+    /** Reduces a tally of unencrypted ballots to a total for each option. */
     static Sums sums(Rules rules, Tally tally, int options) {
         if (tally instanceof OptionTally counted) {
             return counted.sums();

@@ -20,8 +20,8 @@ final class StrongestPaths {
     }
 
     /**
-     * A victory of one option over another. No victory is weaker than any victory.
-     *
+     * A victory of one option over another. The value {@link #none} is weaker than any real
+     * victory.
      * @param won the weight that prefers the winner
      * @param lost the weight that prefers the loser
      * @param measure how victories are compared

@@ -18,9 +18,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Chooses between options with equal weight: which one leaves first. If earlier rounds should
- * decide and do not, the first one in the order of the proposal leaves, and the pick says that it
- * was {@link TieBreak#LISTED}. In the {@link Edition#FIRST first edition} the pick does not say so.
+ * Decides which of several options with equal weight is eliminated ("leaves") first. If the earlier
+ * rounds should decide but cannot, the first option in the proposal's order leaves, and the pick
+ * reports {@link TieBreak#LISTED}. The {@link Edition#FIRST first edition} does not report that.
  */
 final class TieBreaker {
 
@@ -94,7 +94,7 @@ final class TieBreaker {
         };
     }
 
-    /** The option that is eliminated. Each of {@code level} has {@code weight}. */
+    /** Picks the option to eliminate among those tied at {@code weight}, and remembers the tie. */
     Pick eliminated(List<Integer> level, Rational weight) {
         Pick pick = firstToLeave(level);
         List<Integer> equals = inseparable(level);
@@ -104,7 +104,7 @@ final class TieBreaker {
         return pick;
     }
 
-    /** The option that goes first when going first is an advantage. */
+    /** The option that would be eliminated last. Use it where being picked is an advantage. */
     Pick lastToLeave(List<Integer> level) {
         List<Integer> left = new ArrayList<>(level);
         TieBreak by = rules.tieBreak();
@@ -117,8 +117,8 @@ final class TieBreaker {
     }
 
     /**
-     * The options in {@code level} that would leave first and differ only by their place in the
-     * list. Only one option, if the rules can decide.
+     * The tied options that would leave first and that only the list order separates. It is a
+     * single option if the rules can break the tie.
      */
     List<Integer> inseparable(List<Integer> level) {
         return rules.tieBreak() == TieBreak.EARLIER_ROUNDS && edition != Edition.FIRST
@@ -126,17 +126,15 @@ final class TieBreaker {
                 : List.of(firstToLeave(level).option());
     }
 
-    /**
-     * The options in {@code level} that had the least in the latest round in which they differed.
-     */
+    /** The tied options that had the least weight in the latest round in which they differed. */
     private List<Integer> leastBefore(List<Integer> level) {
         int least = level.stream().mapToInt(this::place).min().orElseThrow();
         return level.stream().filter(option -> place(option) == least).toList();
     }
 
     /**
-     * All options in a final tie. These are {@code level}, with {@code weight} each, and the
-     * options that had the same weight and left earlier only because of their place in the list.
+     * All options in a final tie: those tied at {@code weight}, and those that had the same weight
+     * and left earlier only because of their place in the list.
      */
     List<Integer> sharing(List<Integer> level, Rational weight) {
         SortedSet<Integer> sharing = new TreeSet<>(level);

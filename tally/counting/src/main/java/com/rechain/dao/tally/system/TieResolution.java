@@ -15,10 +15,7 @@ final class TieResolution {
 
     private TieResolution() {}
 
-    /**
-     * The option of {@code level} that a draw chooses; empty if there is no tie, or if the rules do
-     * not draw lots.
-     */
+    /** Draws one of the tied options; empty if there is no tie, or the rules do not draw lots. */
     static Optional<Integer> draw(Rules rules, List<Integer> level) {
         return switch (rules.ties()) {
             case DEFEAT, STATUS_QUO, RUNOFF -> Optional.empty();
@@ -32,10 +29,7 @@ final class TieResolution {
         };
     }
 
-    /**
-     * The options of {@code level} that draws choose for {@code places} places; empty if the rules
-     * do not draw lots.
-     */
+    /** Draws tied options for {@code places} seats; empty if the rules do not draw lots. */
     static List<Integer> draw(Rules rules, List<Integer> level, int places) {
         List<Integer> left = new ArrayList<>(level);
         List<Integer> drawn = new ArrayList<>();

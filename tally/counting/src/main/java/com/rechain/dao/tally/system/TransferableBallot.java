@@ -41,12 +41,12 @@ final class TransferableBallot {
         return weight;
     }
 
-    /** The option that they count for. */
+    /** The option that these ballots currently count for. */
     int option() {
         return option;
     }
 
-    /** Moves on to the next option that is still in. */
+    /** Moves to the next ranked option in {@code continuing}, or returns why there is none. */
     Place advance(Set<Integer> continuing, Method.Marks rules) {
         while (next < ranks.size()) {
             SortedSet<Integer> rank = ranks.get(next++);

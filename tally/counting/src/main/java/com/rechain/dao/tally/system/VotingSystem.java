@@ -41,9 +41,7 @@ public sealed interface VotingSystem
     /** The most options that a proposal can offer. */
     int MAX_OPTIONS = 500;
 
-    /**
-     * The most options in systems that compare all pairs. Their work grows with its third power.
-     */
+    /** The most options in systems that compare all pairs, whose cost is cubic. */
     int MAX_PAIRED_OPTIONS = 50;
 
     static VotingSystem of(SystemName name) {

@@ -19,7 +19,7 @@ public record LogEntry(UUID proposalId, String hash) {
     /** The bytes of an entry: the hash, then the tag. */
     public static final int LENGTH = 48;
 
-    /** Says that all votes published after it have the second format, with labels. */
+    /** A marker entry: all later votes use log format 2, which has a label before each ballot. */
     public static final LogEntry FORMAT_2 =
             new LogEntry(new UUID(0, 0), Sha256.hex("rechain-dao log format 2"));
 

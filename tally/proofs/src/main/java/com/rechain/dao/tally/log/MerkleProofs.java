@@ -20,7 +20,7 @@ public final class MerkleProofs {
         return inclusion(tree, index, leafHashes.size());
     }
 
-    /** The same in a tree of {@code size} leaves that is not in memory. */
+    /** The audit path in a tree of {@code size} leaves that is not in memory. */
     public static List<byte[]> inclusion(Subtrees tree, long index, long size) {
         List<byte[]> path = new ArrayList<>();
         descend(tree, size, index, (from, to) -> to - from == 1, path);

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * One proof of inclusion for many leaves: the roots of the largest subtrees without any of them,
- * from left to right.
+ * A Merkle inclusion proof for many leaves at once: the roots of the largest subtrees that contain
+ * none of them, from left to right.
  */
 public final class MultiProof {
     private MultiProof() {}

@@ -7,8 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The state of a log: its name, the number of its entries, and the root of their tree.
- *
+ * A snapshot of the public log: its name ("origin"), its size, and its Merkle root.
  * @param root in Base64
  */
 public record Checkpoint(String origin, long size, String root) {

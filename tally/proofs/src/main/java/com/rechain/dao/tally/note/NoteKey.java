@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A named Ed25519 public key that checks the signatures of notes. */
+/** A named Ed25519 public key that verifies signed notes (C2SP), such as log checkpoints. */
 public final class NoteKey {
     private static final byte SIGNATURES = 1;
     private static final byte COSIGNATURES = 4;
@@ -68,7 +68,7 @@ public final class NoteKey {
         return Fingerprint.of(key);
     }
 
-    /** The same key as a witness uses it. Some witnesses publish it with the type of a log. */
+    /** This key with the cosignature type. Some witnesses publish theirs with the log type. */
     public NoteKey forCosignatures() {
         return new NoteKey(name, COSIGNATURES, key);
     }
@@ -101,7 +101,7 @@ public final class NoteKey {
         }
     }
 
-    /** A witness signs the time too. */
+    /** The prefix of the signed text: a cosignature also covers a timestamp. */
     private String header(byte[] signature) {
         return type == COSIGNATURES
                 ? "cosignature/v1\ntime "

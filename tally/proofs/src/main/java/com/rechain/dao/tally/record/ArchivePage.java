@@ -55,8 +55,7 @@ public final class ArchivePage {
     }
 
     /**
-     * The page of a meeting, which says which file has which vote. It has no words of its own.
-     *
+     * Renders a meeting's page: a link to each vote's file, with no text to translate.
      * @param decided the title of each vote that has a result
      */
     public static String ofMeeting(String title, Map<UUID, String> decided) {

@@ -4,10 +4,9 @@ import com.rechain.dao.tally.json.Sha256;
 import java.util.UUID;
 
 /**
- * The record that stands in the log directly before a ballot. It says whose ballot follows, and not
- * its choice, so an archive can explain a replaced ballot without showing it.
- *
- * @param nonce the nonce of the ballot, which the label does not show
+ * The log record directly before a ballot. It names the voter but not the choice, so an archive can
+ * account for a replaced ballot without revealing it.
+ * @param nonce the ballot's nonce, from which the label's salt is derived
  */
 public record BallotLabel(
         UUID proposalId, UUID voterId, int revision, String nonce, String ballotHash) {

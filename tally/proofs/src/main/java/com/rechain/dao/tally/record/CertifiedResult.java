@@ -15,8 +15,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A vote whose result is certified.
- *
+ * A vote's ids, options, rules and times, from which it writes the certified result document.
  * @param endsAt when it ended
  * @param scheduledEndsAt its end as it was published
  */
@@ -38,7 +37,7 @@ public record CertifiedResult(
         return document(eligible, electorateRoot, Ruling.counted(decision));
     }
 
-    /** The same with proxies, withdrawals or totals that stay encrypted. */
+    /** Also supports proxy ballots, withdrawals, and totals that stay encrypted. */
     public String document(Eligibility eligible, @Nullable String electorateRoot, Ruling ruling) {
         return framed(ResultJson.of(rules, choices, eligible, ruling), electorateRoot);
     }

@@ -7,10 +7,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of a frozen electorate.
- *
- * @param sourcesRoot the RFC 6962 root over the received weight, in hexadecimal; null if there is
- *     none
+ * One voter of a frozen electorate, as it is hashed into the electorate's Merkle tree.
+ * @param receivedWeight the weight that others have delegated to this voter
+ * @param sourcesRoot the Merkle root of these delegations, in hexadecimal; null if there are none
  */
 public record EligibleVoter(
         UUID voterId,

@@ -5,8 +5,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The texts of a ballot that a proxy holder has cast in the name of the giver. Receipt and label
- * are those of any ballot, with the holder as a further field.
+ * Builds the hash, receipt and log label of a ballot that a proxy holder cast for another member.
+ * They are those of an ordinary ballot, plus a field that names the proxy holder.
  */
 public final class HolderBallot {
     /** The name of that field. */
@@ -27,7 +27,7 @@ public final class HolderBallot {
         return insert(ballot.receipt(hash), "\"choice\":", holderId);
     }
 
-    /** The canonical label (RFC 8785); without a holder, that of a voter's own ballot. */
+    /** The canonical label (RFC 8785). {@code holderId} is null for a voter's own ballot. */
     public static String label(BallotLabel label, @Nullable UUID holderId) {
         return holderId == null
                 ? label.canonical()

@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the records of a meeting and its votes, as {@code docs/formats/meeting.md} lists them. */
+/** Builds a meeting's records for the public log; see {@code docs/formats/meeting.md}. */
 public final class MeetingRecords {
 
     private MeetingRecords() {}
 
-    /** An item of the notice. A heading has no hashes. */
+    /** An agenda item in the notice. A heading has no vote, so its hashes are null. */
     public record Item(
             UUID itemId,
             String title,
@@ -133,17 +133,15 @@ public final class MeetingRecords {
         return heldAt == null ? published : published.with("heldAt", heldAt);
     }
 
-    /**
-     * @param journalLines the size of the journal that gave the proxies
-     */
+    /** @param journalLines the length of the attendance log from which the proxies were taken */
     public static VoteRecord electorate(
             VoteRecord electorate, Collection<UUID> excluded, int journalLines) {
         return electorate.withAll("excluded", sorted(excluded)).with("journalLines", journalLines);
     }
 
     /**
-     * @param excludedWeight the own weight that the excluded would have had in this vote
-     * @param registerHash is equal for two votes of a meeting while its register is unchanged
+     * @param excludedWeight the own weight that the excluded members would have had
+     * @param registerHash a hash that stays equal between votes while the member list is unchanged
      */
     public static VoteRecord electorate(
             VoteRecord electorate,
@@ -174,10 +172,9 @@ public final class MeetingRecords {
     }
 
     /**
-     * A sheet with names. Its ballots have {@code at} as their time.
-     *
+     * The tellers' record ("sheet") of named paper ballots, which get the time {@code at}.
      * @param rows the canonical choice of each voter whose paper counts
-     * @param setAside the voters on the sheet who have cast a ballot themselves
+     * @param setAside the voters whose paper is ignored, because they cast a ballot themselves
      */
     public static VoteRecord paper(
             UUID voteId,
@@ -198,7 +195,7 @@ public final class MeetingRecords {
                 .withAll("setAside", sorted(setAside));
     }
 
-    /** A sheet with totals. Its ballots have {@code at} as their time, and {@link Urn#choice}. */
+    /** The record of anonymous paper totals. Its ballots get {@code at} and {@link Urn#choice}. */
     public static VoteRecord urn(
             UUID voteId,
             UUID enteredBy,
@@ -211,9 +208,7 @@ public final class MeetingRecords {
                 .with("blank", urn.blank());
     }
 
-    /**
-     * @param journalLines the size of the journal that said who was in
-     */
+    /** @param journalLines the length of the attendance log from which the attendance was taken */
     public static VoteRecord attended(UUID voteId, Attendance attendance, int journalLines) {
         return new VoteRecord(Kind.ATTENDED, voteId)
                 .withAll("inPerson", sorted(attendance.inPerson()))

@@ -7,9 +7,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballot as it was recorded. The texts of a holder's ballot also have its {@link
- * BallotSignature}.
- *
+ * A stored ballot and its canonical text. For a token holder's ballot, the text also includes a
+ * {@link BallotSignature}.
  * @param choice the canonical text of the choice
  * @param nonce 32 random hexadecimal digits
  */

@@ -24,7 +24,7 @@ public record Credential(String text) {
                         .toString());
     }
 
-    /** The point that stands for the voter in the election {@code uuid}. */
+    /** The voter's public credential in the election {@code uuid}. */
     public Point publicIn(String uuid) {
         return Point.of(secretIn(uuid));
     }

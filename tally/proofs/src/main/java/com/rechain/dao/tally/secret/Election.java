@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The public key and the questions. Each ballot is bound to this text. */
+/** A Belenios election: a secret vote's public key and questions. Ballots sign its hash. */
 public final class Election {
     public static final String GROUP = "Ed25519";
 
@@ -87,7 +87,7 @@ public final class Election {
         return questions.stream().mapToInt(Question::size).sum();
     }
 
-    /** Reads a list for each question as one list. */
+    /** Reads nested JSON lists, one per question, into one flat list. */
     public <T> List<T> flatten(JsonNode lists, Function<JsonNode, T> reader) {
         BrokenException.unless(
                 lists.isArray() && lists.size() == questions.size(), "a list has the wrong length");

@@ -12,16 +12,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The parts of an encrypted ballot that counting needs.
- *
+ * Creates and verifies Belenios ballots, and holds the parts that counting needs.
  * @param credential the public credential that has signed it
  * @param choices the ciphertexts of all questions
  */
 public record EncryptedBallot(String credential, List<Ciphertext> choices) {
 
     /**
-     * The text of a new ballot. If the ticks are not allowed, its proofs are false.
-     *
+     * Encrypts and signs a ballot. If the ticks break the rules, its proofs will not verify.
      * @param ticks a 0 or 1 for each ciphertext of each question
      */
     public static String encrypt(

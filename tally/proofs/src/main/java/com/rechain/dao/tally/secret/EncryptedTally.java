@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The sum of ballots, each multiplied by its weight.
- *
+ * The homomorphic sum of encrypted ballots, each multiplied by its weight.
  * @param totals one for each ciphertext of a ballot
  */
 public record EncryptedTally(List<Ciphertext> totals, Count cast) {

@@ -14,8 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A question whose answers are each ticked or not.
- *
+ * A question of a Belenios election. A ballot ticks {@code min} to {@code max} answers.
  * @param blank whether a ballot can tick nothing, whatever {@code min} is
  */
 public record Question(String text, List<String> answers, boolean blank, int min, int max) {

@@ -16,9 +16,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Turns a vote into an election, a choice into ticks, and decrypted totals into sums. A vote with
- * scores has a question for each option, whose answers are the points. Every other has one
- * question.
+ * Maps a vote to the Belenios protocol: its rules to an election, a choice to ticks (0 or 1 per
+ * answer), and decrypted totals to sums. A score vote has a question for each option, whose answers
+ * are the points. Any other vote has one question.
  */
 public record SecretVote(UUID proposalId, Rules rules, int options) {
 

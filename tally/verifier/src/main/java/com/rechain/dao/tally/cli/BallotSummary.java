@@ -4,7 +4,7 @@ import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.cli.Election.Ballot;
 import java.math.BigDecimal;
 
-/** The traits of an election's ballots, which decide the default rules. */
+/** Collects facts about an election file's ballots, from which default rules are chosen. */
 final class BallotSummary {
     private Count total = Count.ZERO;
     private boolean hasEqualRanks;

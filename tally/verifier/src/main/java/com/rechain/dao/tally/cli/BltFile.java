@@ -53,7 +53,7 @@ final class BltFile {
         return new Election(names(), seats, withdrawn, 0, notes);
     }
 
-    /** OpenSTV writes the weight 1 after the id of a ballot. Droop writes the first rank there. */
+    /** Reads a ballot's weight. After a ballot id, OpenSTV writes 1, and Droop the first rank. */
     private String amount(String token) throws BadFileException {
         if (!token.startsWith("(")) {
             if (!Character.isDigit(token.charAt(0))) {
@@ -99,7 +99,7 @@ final class BltFile {
         return rank;
     }
 
-    /** Names are one in each line, perhaps with a party, or else one in each pair of quotes. */
+    /** Reads the names: one per line, perhaps with a party, or else one per pair of quotes. */
     private List<String> names() throws IOException, BadFileException {
         if (!line.isEmpty() && line.getFirst().matches("[0-9].*")) {
             throw lines.fault("A ballot cannot have the weight 0, because 0 ends the ballots.");
@@ -121,9 +121,7 @@ final class BltFile {
                 : labels(rest.stream().map(BltFile::joined).toList());
     }
 
-    /**
-     * Free text may follow quoted names and their title. Further quoted lines may be further names.
-     */
+    /** Whether the next line is free text after the quoted names and the title. */
     private boolean isAfterTitle(List<List<String>> read, List<String> next) {
         return !BltTokens.isQuoted(next.getFirst())
                 && read.stream().allMatch(entry -> BltTokens.isQuoted(entry.getFirst()))

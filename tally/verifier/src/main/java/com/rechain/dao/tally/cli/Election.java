@@ -39,7 +39,7 @@ record Election(
      */
     record Ballot(String amount, List<List<Integer>> ranks, Map<Integer, BigDecimal> ratings) {}
 
-    /** Takes each ballot while its line is the current one. */
+    /** Receives each ballot as it is read, so that an error can name its line. */
     interface BallotSink {
         void accept(Ballot ballot) throws BadFileException;
     }

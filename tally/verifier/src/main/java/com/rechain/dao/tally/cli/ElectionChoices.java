@@ -11,7 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns the ballots of an election into the choices that a voting system takes. */
+/** Converts a ballot of a BLT, ABIF or PrefLib file to the voting system's JSON choice. */
 record ElectionChoices(Election election, SystemName system) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
@@ -19,7 +19,7 @@ record ElectionChoices(Election election, SystemName system) {
         List<List<Integer>> ranks = ranks(ballot);
         return switch (system) {
             case STV, RANKED_CHOICE -> ranking(ranks);
-            // These compare options, so an empty rank between two of them says nothing.
+            // These systems only compare options, so skipped ranks are dropped.
             case BORDA, COPELAND, SCHULZE -> ranking(filled(ranks));
             case BASIC, OPTIMISTIC, SINGLE_CHOICE -> first(filled(ranks));
             case APPROVAL, BUDGET -> approved(ballot, ranks);

@@ -26,7 +26,7 @@ final class ElectionFile {
     private static final int MAX_DECIMALS = 18;
     private static final Pattern WEIGHT = Pattern.compile("[0-9]{1,38}(\\.[0-9]{1,38})?");
 
-    /** The rules that blank ballots break. Real elections have some, and they count for nothing. */
+    /** The fault codes of blank ballots, which are skipped instead of failing the count. */
     private static final Set<String> BLANK = Set.of("empty", "no-points");
 
     private final FileFormat format;
@@ -135,7 +135,7 @@ final class ElectionFile {
         return "Use %s, or leave such ballots out with --reject-invalid.".formatted(other);
     }
 
-    /** Withdrawn options keep their numbers and stay in the count, without any ballot. */
+    /** Withdrawn options stay in the count without ballots. Throws if that affects the result. */
     private static void requireNoEffect(Set<Integer> withdrawn, Rules rules, JsonNode result)
             throws BadFileException {
         boolean scoresAll =

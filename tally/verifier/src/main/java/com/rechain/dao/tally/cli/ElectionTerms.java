@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Makes the rules and the electorate of an election from the options, or else from its file. */
+/** Builds an election file's rules and electorate from the command line, or from the file. */
 final class ElectionTerms {
     private ElectionTerms() {}
 
@@ -62,7 +62,7 @@ final class ElectionTerms {
         if (ballots.isRated()) {
             return "score";
         }
-        // In BLT, equal ranks are overvotes. In the other formats they are opinions.
+        // In BLT, equal ranks are mistakes (overvotes). In the other formats they are intended.
         return ballots.hasEqualRanks() && format != FileFormat.BLT ? "schulze" : "ranked-choice";
     }
 

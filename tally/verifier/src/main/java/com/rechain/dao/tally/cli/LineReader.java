@@ -16,9 +16,9 @@ import java.nio.charset.CodingErrorAction;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the lines of a text file that are not blank, and knows their numbers. */
+/** Reads the non-blank lines of a text file, and tracks the line number for errors. */
 final class LineReader implements Closeable {
-    /** Stands for bytes that the encoding does not have. No text contains it. */
+    /** Replaces bytes that cannot be decoded. No valid text contains this character. */
     private static final char UNDECODABLE = 0xffff;
 
     private static final char BYTE_ORDER_MARK = 0xfeff;

@@ -82,7 +82,7 @@ final class TermsReader {
         return present.map(eligible::withAttendance).orElse(eligible);
     }
 
-    /** The totals of an urn, with the ballots in it. */
+    /** Reads the field {@code urn}: the totals and the number of anonymous paper ballots. */
     static Sums urn(JsonNode given) throws BadFileException {
         ObjectReader reader =
                 ObjectReader.of(WholeNumbers.inTerms(given))

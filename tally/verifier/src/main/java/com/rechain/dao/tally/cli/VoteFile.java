@@ -90,7 +90,7 @@ final class VoteFile {
             throw BadFileException.at("ballots", "A list of ballots is expected.");
         }
         if (choices == null || rules == null || eligible == null) {
-            // They come before the rules, so they are counted when the file is read again.
+            // The ballots come before the rules, so count them on a second pass over the file.
             json.skipChildren();
             ballotsPassed = true;
             return;

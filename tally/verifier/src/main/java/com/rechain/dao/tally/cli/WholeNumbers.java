@@ -12,14 +12,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads 120, "120" and 120.0 as the same number, and rewrites them in the one form that rules and
- * ballots have in the library. Other values stay as they are, so that their readers refuse them.
+ * Normalises whole numbers in a vote file: 120, "120" and 120.0 all become the one form that the
+ * library expects. Other values stay as they are, so that their parsers refuse them.
  */
 final class WholeNumbers {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int MAX_DIGITS = 100;
 
-    /** "1.000" is left out: people write both one and a thousand that way. */
+    /** Does not match "1.000", which can mean either one or a thousand. */
     private static final Pattern TEXT =
             Pattern.compile("(?![1-9][0-9]{0,2}\\.000$)(0|[1-9][0-9]{0,99})(?:\\.0+)?");
 
@@ -30,7 +30,7 @@ final class WholeNumbers {
         return number.matches() ? Optional.of(new BigInteger(number.group(1))) : Optional.empty();
     }
 
-    /** A number below a million, such as that of an option; -1 for any other text. */
+    /** Parses a number below a million, such as an option number; -1 for any other text. */
     static int small(String text) {
         if (!text.isEmpty()
                 && text.length() <= 6
@@ -55,7 +55,7 @@ final class WholeNumbers {
                 : Optional.empty();
     }
 
-    /** A choice with JSON integers. */
+    /** Rewrites the numbers in a choice as JSON integers. */
     static JsonNode inChoice(JsonNode choice) {
         if (choice.isArray()) {
             ArrayNode list = JSON.arrayNode();
@@ -76,7 +76,7 @@ final class WholeNumbers {
                 .orElse(choice);
     }
 
-    /** Rules or an electorate with integers for options, and strings for all other numbers. */
+    /** Rewrites rules or an electorate: option numbers as integers, other numbers as strings. */
     static JsonNode inTerms(JsonNode terms) {
         if (terms.isArray()) {
             ArrayNode list = JSON.arrayNode();

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares an archive's checkpoint with the keys, checkpoint and receipts that the user supplies.
+ * Ties an archive to the real platform: compares its log checkpoint with the trust anchors that the
+ * user supplies (keys, an earlier checkpoint, receipts).
  */
 final class Anchors {
     private final VerifyOptions options;
@@ -34,10 +35,9 @@ final class Anchors {
     }
 
     /**
-     * Compares the archive with the user's own checkpoint. The archive has no proof for a later
-     * checkpoint, or for one that it was not downloaded for; the log search compares those.
-     *
-     * @return the checkpoint that the log search must compare
+     * Compares the archive with the user's own checkpoint. The archive has a consistency proof only
+     * for the checkpoint that it was downloaded for; {@link LogSearch} compares any other.
+     * @return the checkpoint that the log search must still compare, if any
      */
     Optional<Checkpoint> checkOwnCheckpoint(boolean isDownloaded, boolean isSearched)
             throws CannotVerifyException {
@@ -61,8 +61,8 @@ final class Anchors {
     }
 
     /**
-     * Whether anything besides the log itself ties the archive to the platform. A witness does not,
-     * because it cosigns the logs of others too.
+     * Whether a key, receipt or checkpoint of the user ties the archive to the platform. A witness
+     * does not, because it also cosigns other logs.
      */
     boolean isAnchored(VoteEntries entries) {
         List<Fingerprint> ofReceipts =

@@ -38,7 +38,7 @@ final class Arguments {
         }
     }
 
-    /** The words that belong to no option. */
+    /** The positional arguments. */
     List<String> plain() {
         return all("");
     }

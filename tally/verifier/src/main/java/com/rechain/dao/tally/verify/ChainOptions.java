@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options {@code --rpc}, {@code --scan} and {@code --token}.
- *
- * @param nodes empty if the chain is not checked
+ * The options for checking a vote against a blockchain.
+ * @param nodes the URLs of {@code --rpc}; empty if the chain is not checked
+ * @param scans whether {@code --scan} is given, to search for missing token holders
+ * @param token the expected ERC-20 token of {@code --token}, as {@code chainId:address}
  */
 record ChainOptions(List<URI> nodes, boolean scans, Optional<String> token) {
 
@@ -40,7 +41,7 @@ record ChainOptions(List<URI> nodes, boolean scans, Optional<String> token) {
         return new ChainOptions(nodes, scans, token);
     }
 
-    /** Checks the chain if a node is named. Naming one says that the reader expects a token. */
+    /** Checks the vote against the chain if --rpc is given; throws if it is no token vote. */
     void check(Optional<TokenVote> vote, Findings findings)
             throws CannotVerifyException, InterruptedException {
         checkToken(vote.map(TokenVote::token), findings);

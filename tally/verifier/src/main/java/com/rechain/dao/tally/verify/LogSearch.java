@@ -37,8 +37,8 @@ final class LogSearch {
 
     /**
      * @param shown the archive's entries, by the id of their vote or meeting
-     * @param own a checkpoint of the reader that the log must agree with
-     * @param reliesOnFormat1 whether the vote must be older than the log's second format
+     * @param own the user's own checkpoint, which the log must agree with
+     * @param reliesOnFormat1 whether the vote must predate the log's switch to format 2
      */
     void run(
             Map<UUID, VoteEntries> shown,

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * {@code ./dao secret open}: sends a trustee's partial decryption. The vote must have ended, belong
- * to the trustee's group, be logged under the known key, and not have been opened with other
- * totals.
+ * {@code ./dao secret open}: sends a trustee's partial decryption of a secret vote's totals. The
+ * vote must have ended, belong to the trustee's group, be logged under the known key, and not have
+ * been decrypted with other totals before.
  */
 final class OpenCommand {
     private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
 
-    /** The 14 days in which trustees open a result, and one for a wrong clock. */
+    /** Trustees have 14 days to decrypt a result; one more day allows for a wrong clock. */
     private static final Duration OPEN_WITHIN = Duration.ofDays(15);
 
     /** The extra time that a vote can wait for its paper ballots. */

@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP client through which the commands call a platform. */
+/** The HTTP client with which the command line calls a REChain DAO server. */
 final class PlatformClient {
     private static final Pattern SITE = Pattern.compile("https?://[^/?#\\s]+");
     private static final Pattern ID =
@@ -86,8 +86,7 @@ final class PlatformClient {
     }
 
     /**
-     * Downloads the archive of the proposal or the meeting at an address, and returns its id.
-     *
+     * Downloads the archive of the proposal or meeting at a URL, and returns its id.
      * @param since the size of an earlier checkpoint, or 0
      */
     UUID downloadArchive(
@@ -140,7 +139,7 @@ final class PlatformClient {
         }
     }
 
-    /** A checkpoint or a tile. */
+    /** Downloads a file below {@code /log/}, such as the checkpoint or a tile. */
     byte[] readLog(String name) throws CannotVerifyException, InterruptedException {
         try (InputStream body = open("/log/" + name, null, null)) {
             return body.readNBytes(MAX_SMALL_BODY);
@@ -175,7 +174,7 @@ final class PlatformClient {
                 return request.getInputStream();
             }
             String detail = detail(request);
-            // An entry gets its proof about a second after it was stored.
+            // A log entry's proof appears about a second after it was stored, so retry a 404.
             boolean mayCome =
                     status == 429
                             || status == 503

@@ -10,10 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A trustee's code, and what the device knew when the sheet was saved. {@code
- * docs/formats/secret-ballots.md} describes both.
- *
- * @param facts as {@link TrusteeMemory} keeps them
+ * Reads the file that a trustee of secret votes has saved: the secret code, and what the device
+ * knew at that time. {@code docs/formats/secret-ballots.md} describes both.
+ * @param facts in the format of {@link TrusteeMemory}
  */
 record RecoverySheet(TrusteeSeed seed, List<String> facts) {
     private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -39,7 +38,7 @@ record RecoverySheet(TrusteeSeed seed, List<String> facts) {
                                         + " has no line with a trustee's code, which has 26 letters and digits, or 22 on older sheets."));
     }
 
-    /** The code of 26 characters is the number of the seed in Crockford's Base32. */
+    /** Parses a code: the seed in Base58, or as 26 characters of Crockford's Base32. */
     private static Optional<String> seedIn(String line) {
         if (Base58.isWhole(line)) {
             return Optional.of(line);

@@ -15,9 +15,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options that compare the voters with a register, or list them.
- *
- * @param wanted null if none of them is given
+ * The options that compare the voters with the user's member list, or export them.
+ * @param source the archive's path or URL
+ * @param wanted the check to run; null if none of these options is given
  */
 record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
     private static final int MAX_PAGES = 1_000;

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code ./dao secret}: casts an encrypted ballot, or does a trustee's part in opening a result.
- * Both check what the platform hands them first.
+ * {@code ./dao secret}: casts an encrypted ballot, or sends a trustee's partial decryption of a
+ * result. Both commands first verify the data that the platform sends.
  */
 public final class SecretMain {
     static final String USAGE =
@@ -39,9 +39,8 @@ public final class SecretMain {
 
     /**
      * The computer that a command runs on.
-     *
-     * @param memory the folder in which trustees remember what they have opened
-     * @param person asks a question, and tells whether the answer is yes
+     * @param memory the folder that records which totals a trustee has decrypted
+     * @param person asks the user a question, and returns whether the answer is yes
      */
     public record Device(Path memory, Clock clock, Predicate<String> person) {
         static Device local() {
@@ -74,7 +73,7 @@ public final class SecretMain {
         return run(arguments, token, out, err, Device.local());
     }
 
-    /** The same on another device. */
+    /** Runs the command with the given folder, clock and prompt, for example in a test. */
     public static int run(
             String[] arguments,
             @Nullable String token,

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The keys of the log that a reader knows from elsewhere, whole or by their fingerprints. */
+/** The log's public keys from {@code --key}, given in full or as fingerprints. */
 record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
     static TrustedKeys parse(List<String> typed) throws CannotVerifyException {
         List<NoteKey> whole = new ArrayList<>();

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Stores a trustee's group, the log's key, and the totals already opened. Each fact is a letter and
- * hexadecimal digits, as on the recovery sheet; a later fact overrides an earlier one. No fact is
- * secret.
+ * A local file that stores a trustee's group ({@code g}), the log's key ({@code k}), and the totals
+ * already decrypted ({@code o}). Each "fact" is that letter and hexadecimal digits, as on the
+ * recovery sheet; a later fact overrides an earlier one. No fact is secret.
  */
 final class TrusteeMemory {
     private final Path file;
@@ -54,7 +54,7 @@ final class TrusteeMemory {
                                 && !fact.equals(opened(proposalId, tallyHash)));
     }
 
-    /** Must succeed before a decryption leaves the computer. */
+    /** Appends the facts to the file. It must succeed before a decryption is sent. */
     void remember(Fingerprint group, Fingerprint logKey, UUID proposalId, String tallyHash)
             throws CannotVerifyException {
         try {

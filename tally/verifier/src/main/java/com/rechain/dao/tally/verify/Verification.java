@@ -32,7 +32,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Runs all checks on one archive. */
+/** Runs all checks on the archive of one vote or one meeting. */
 final class Verification {
     private final VerifyOptions options;
     private final Findings findings;
@@ -83,8 +83,8 @@ final class Verification {
             Optional<TokenVote> ofToken) {}
 
     /**
-     * @param asked the proposal or meeting that the archive was downloaded for
-     * @param platform where the whole log is searched
+     * @param asked the proposal or meeting that the archive was downloaded for; null for a file
+     * @param platform the server whose whole log is searched; null to skip the search
      */
     Checked run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {

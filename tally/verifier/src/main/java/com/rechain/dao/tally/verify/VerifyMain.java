@@ -74,9 +74,7 @@ public final class VerifyMain {
         return findings.discrepancies() > 0 ? failed(findings.discrepancies(), out) : CANNOT_CHECK;
     }
 
-    /**
-     * @param export which archive is downloaded from an address
-     */
+    /** @param export the kind of archive to download if the source is a URL */
     static Verification.Checked verify(
             VerifyOptions options, String export, @Nullable String token, Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
@@ -130,7 +128,7 @@ public final class VerifyMain {
         }
     }
 
-    /** The public data of a Belenios election, without a log around them. */
+    /** Checks a {@code .bel} file: the public data of a Belenios election, without a log. */
     private static Verification.Checked verifyPublicData(Path file, Findings findings) {
         Optional<PublicData> data = SecretCheck.read(() -> Files.newInputStream(file), findings);
         Optional<List<BigInteger>> totals = data.map(PublicData::totals);

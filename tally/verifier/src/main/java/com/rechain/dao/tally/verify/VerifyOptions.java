@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of the verifier.
- *
- * @param source the path of an archive, or the address of a proposal
- * @param log the address of the platform whose whole log is searched
+ * @param source the path of an archive, or the URL of a proposal or a meeting
+ * @param earlier the user's own checkpoint, from {@code --checkpoint}
+ * @param log the URL of the platform whose whole log is searched
  */
 record VerifyOptions(
         String source,

@@ -37,7 +37,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** {@code ./dao secret vote}: encrypts only to the key that the log has for the vote. */
+/**
+ * {@code ./dao secret vote}: encrypts and casts a ballot, after checking the vote's key, text and
+ * rules against the public log.
+ */
 final class VoteCommand {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain", "Veto");
 
@@ -48,9 +51,7 @@ final class VoteCommand {
     private final String token;
     private final Findings findings;
 
-    /**
-     * @param group the characters of the trustees' group, if the voter has named them
-     */
+    /** @param group the fingerprint of the trustees' group, if the voter has given one */
     VoteCommand(VerifyOptions options, Optional<String> group, String token, Findings findings)
             throws CannotVerifyException {
         platform = PlatformClient.of(options.source());
@@ -65,7 +66,7 @@ final class VoteCommand {
         this.findings = findings;
     }
 
-    /** Returns the receipt. */
+    /** Casts the choice, which is JSON or "-" for standard input, and returns the receipt. */
     String run(String typed) throws CannotVerifyException, IOException, InterruptedException {
         JsonNode proposal = platform.call(proposalId, "", token, null);
         if (!(Rules.parse(proposal.path("rules")) instanceof Parsed.Accepted<Rules>(Rules rules)

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The result of asking for a page of a vote's holders. */
+/** The result of requesting a page of the token holders who may vote on a proposal. */
 sealed interface EntriesOutcome {
     /** A page of holders. It may be empty even if {@code next} points to another page. */
     record Listed(BlockView block, List<Listing.Entry> entries, @Nullable UUID next)
             implements EntriesOutcome {}
 
-    /** The reading is not complete. */
+    /** The balances are not completely read from the chain yet. */
     record Waiting(WaitingFor waitingFor) implements EntriesOutcome {}
 
     /** The balances do not add up to the supply. */
     record Mismatched() implements EntriesOutcome {}
 
-    /** The rule lists more holders than a vote can have. */
+    /** The space's token rule gives a vote to more holders than the platform supports. */
     record TooMany() implements EntriesOutcome {}
 }

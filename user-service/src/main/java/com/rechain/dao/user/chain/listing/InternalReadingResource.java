@@ -32,7 +32,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Exports the holders at the block of a vote to voting-service. */
+/** Serves voting-service the token holders and their balances at the block of a vote. */
 @Path("/internal/v1/token-readings")
 @InternalOnly
 @Consumes(MediaType.APPLICATION_JSON)
@@ -48,7 +48,11 @@ public class InternalReadingResource {
         this.votes = votes;
     }
 
-    /** Requests holders for the vote that starts {@code at} and ends at {@code until}. */
+    /**
+     * Requests a page of holders for the vote that runs from {@code at} to {@code until}.
+     * @param token the vote's {@link TokenRule} as JSON
+     * @param after the cursor of the page; null for the first
+     */
     public record EntriesRequest(
             @NotNull JsonNode token,
             @NotNull Instant at,

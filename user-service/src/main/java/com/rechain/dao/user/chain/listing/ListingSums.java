@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Sums the weights of a listing in SQL, repeating the arithmetic of {@link TokenRule}. The
- * electorates of votes are computed with the rule itself.
+ * Sums the voting weights of token holders in SQL, with the arithmetic of {@link TokenRule}.
+ * "Listed" holders are those with weight. Electorates are computed with the rule itself.
  */
 final class ListingSums {
     private static final String TOTALS =
@@ -31,7 +31,7 @@ final class ListingSums {
 
     private ListingSums() {}
 
-    /** An inclusive range of ids. */
+    /** An inclusive range of holder or delegate ids. */
     record Range(UUID first, UUID last) {
 
         /** Splits the id space evenly. Ids are hashes, so the row counts are about equal. */

@@ -25,7 +25,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Finds the newest listing of a rule and queries listings. Sums scan many rows and never change, so
+ * Queries token holders' voting weights and delegates. A {@link Listing} is a snapshot of balances
+ * plus the rule for weights; "listed" holders have weight. Sums scan many rows and never change, so
  * each instance caches them.
  */
 @ApplicationScoped

@@ -29,7 +29,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Queues the reading of a vote's balances, and serves it from the primary once complete. */
+/**
+ * Serves the token holders of one vote. The first request queues a reading (a snapshot of all
+ * balances); once that is complete, it is served from the primary.
+ */
 @ApplicationScoped
 class VoteListingService {
     private static final Duration KEPT_AFTER_LAST_REQUEST = Duration.ofHours(2);
@@ -66,7 +69,8 @@ class VoteListingService {
         if (reading == null || !reading.isComplete()) {
             return new EntriesOutcome.Waiting(requestReading(rule, startsAt, reading, minExpiry));
         }
-        // Check this after loading the reading: once the token is marked, readings omit delegates.
+        // Check after loading the reading: once the token is marked as lacking delegates, new
+        // readings omit them.
         if (TokenDelegation.isUnreadable(rule, token(rule))) {
             return new EntriesOutcome.Waiting(WaitingFor.NODES);
         }

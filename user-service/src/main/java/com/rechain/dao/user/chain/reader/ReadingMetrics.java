@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Counts reading turns by outcome. Each series is registered at 0, so that alerts see its first
- * increment.
+ * Counts the attempts to read token balances, by outcome. Each series is registered at 0, so that
+ * alerts see its first increment.
  */
 @Startup
 @Singleton

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 
 /**
- * Leases due readings to a few worker threads. Votes have their own workers, so daily scans never
- * delay them. An idle instance polls the database once a minute, or not at all if no chain is
- * configured.
+ * Leases due readings (jobs that copy a token's balances from the chain) to a few worker threads.
+ * Votes have their own workers, so daily scans never delay them. An idle instance polls the
+ * database once a minute, or not at all if no chain is configured.
  */
 @Singleton
 public class ReadingScheduler {
@@ -48,6 +48,7 @@ public class ReadingScheduler {
         this.clock = clock;
     }
 
+    /** The worker pool for one kind of reading; {@code nextLook} is when it polls next. */
     private record Lane(Reading.Kind kind, Semaphore workers, AtomicReference<Instant> nextLook) {
         Lane(Reading.Kind kind, int workers) {
             this(kind, new Semaphore(workers), new AtomicReference<>(Instant.MIN));
@@ -101,6 +102,7 @@ public class ReadingScheduler {
         }
     }
 
+    /** Tries to claim and run the next due reading; returns false if none is due. */
     private boolean takeTurn(Lane lane) {
         Reading next = primary.call(c -> ReadingQueue.next(c, lane.kind())).orElse(null);
         if (next == null) {

@@ -36,8 +36,9 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Advances one leased reading during one turn. Nodes are never called within a transaction, and
- * their failures are thrown.
+ * Reads an ERC-20 token's balances at one block, in resumable steps: finds the block, scans the
+ * logs for holders, reads their balances, and compares the sum with the supply. An instance serves
+ * one turn of a worker. Nodes are never called within a transaction, and their failures are thrown.
  */
 final class ReadingSteps {
 
@@ -96,8 +97,8 @@ final class ReadingSteps {
     }
 
     /**
-     * After a long scan, nodes may have dropped the state of the block. A daily reading can take a
-     * newer one.
+     * Whether a daily reading should restart at a newer block. After a long scan, nodes may have
+     * dropped the state of the old one.
      */
     private boolean isStuck(Progress at) {
         return reading.readAt() == null
@@ -121,6 +122,7 @@ final class ReadingSteps {
         }
         supply = contract.totalSupply(block);
         boolean isEmpty = supply.signum() == 0;
+        // A daily reading waits until a new token's supply has reached a final block.
         if (readAt == null
                 && block.number() < token.seenBlock()
                 && (isEmpty || reading.waitingFor() == WaitingFor.FINALITY)) {

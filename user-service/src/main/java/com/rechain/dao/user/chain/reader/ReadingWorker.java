@@ -31,7 +31,10 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Works on a leased reading for a few seconds (a "turn"), then schedules its next turn. */
+/**
+ * Reads a token's balances from the chain (a "reading") for a few seconds (a "turn"), then stores
+ * the outcome and schedules the next turn.
+ */
 @ApplicationScoped
 class ReadingWorker {
     private static final Logger LOG = Logger.getLogger(ReadingWorker.class);
@@ -92,6 +95,7 @@ class ReadingWorker {
         } else if (turn.isDaily()
                 && token.askedAt().plus(HOUR).isBefore(clock.instant())
                 && !use.hasOpenSpace(token)) {
+            // Skip a day: no open space uses the token, and it was not requested lately.
             pause(turn, DAY, WaitingFor.HOLDERS);
         } else {
             run(turn, chain);

@@ -3,7 +3,7 @@ package com.rechain.dao.user.chain.reader;
 import com.rechain.dao.user.chain.reading.Progress;
 import com.rechain.dao.user.chain.token.TokenProblem;
 
-/** The result of one step of a reading. */
+/** The result of one step in reading a token's balances from the chain. */
 sealed interface StepOutcome {
     /** The progress is saved, and more steps remain. */
     record Advanced() implements StepOutcome {}

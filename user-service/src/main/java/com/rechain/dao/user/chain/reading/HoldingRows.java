@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Inserts, reads and deletes {@code token_holding} rows: the balances of a reading. */
+/** The SQL of {@code token_holding}: each holder's balance in a snapshot (a "reading"). */
 public final class HoldingRows {
     private static final String SELECT =
             "SELECT address, balance, delegate FROM token_holding FORCE INDEX (PRIMARY) WHERE reading_id = ?";

@@ -6,11 +6,12 @@ import java.math.BigInteger;
 import java.util.UUID;
 
 /**
- * The checkpoint from which any instance can resume a reading.
- *
- * @param rescans how often the balances did not add up
+ * The saved position from which any instance can resume reading a token's balances.
+ * @param scannedBlock the last block whose logs were scanned for holders
+ * @param rescans how often the balances did not add up to the supply
  * @param readUntil the id of the last address whose balance is stored
  * @param holders the number of balances above 0 so far
+ * @param sum the sum of those balances
  */
 public record Progress(
         Block block, long scannedBlock, int rescans, UUID readUntil, long holders, BigInteger sum) {

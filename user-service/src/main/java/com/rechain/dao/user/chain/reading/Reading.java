@@ -5,12 +5,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The balances of a token at one block, or the pending job that reads them.
- *
+ * The balances of an ERC-20 token at one block, or the pending job that reads them.
  * @param readAt the time that determines a vote's block; null for a daily reading
  * @param progress null until the block is known
- * @param failures the number of consecutive failed turns
+ * @param failures the number of consecutive failed attempts
  * @param failure a readable cause of the last failure
+ * @param dueAt when a worker may next claim the job
  */
 public record Reading(
         UUID id,

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker's exclusive lease on a pending reading. Each method returns false if another worker has
- * taken over.
+ * A worker's exclusive lease on the job of reading a token's balances. Each method updates the
+ * job's row, and returns false if another worker has taken over.
  */
 public record ReadingLease(UUID readingId, UUID owner) {
     public static final Duration DURATION = Duration.ofSeconds(30);
@@ -39,9 +39,9 @@ public record ReadingLease(UUID readingId, UUID owner) {
     }
 
     /**
-     * Ends the lease until the next turn.
-     *
-     * @param failure the cause if this turn has failed
+     * Ends the lease, and schedules the next attempt for {@code dueAt}.
+     * @param failures the number of consecutive failed attempts
+     * @param failure the cause if this attempt has failed
      */
     public boolean release(
             Connection connection,

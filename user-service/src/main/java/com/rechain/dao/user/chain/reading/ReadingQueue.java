@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Hands pending readings to workers in the order in which they are due. */
+/** Hands pending readings (jobs that copy a token's balances) to workers, earliest due first. */
 public final class ReadingQueue {
     private static final String CLAIM =
             "UPDATE token_reading SET lease_owner = ?, due_at = ? WHERE id = ? AND state = 'PENDING' AND due_at = ?";

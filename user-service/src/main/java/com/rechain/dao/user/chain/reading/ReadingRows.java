@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Adds, finds and expires the rows of {@code token_reading}. */
+/** The SQL of {@code token_reading}: snapshots of a token's balances, pending or complete. */
 public final class ReadingRows {
     private static final String INSERT =
             """

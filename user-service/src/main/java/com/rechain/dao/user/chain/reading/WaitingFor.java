@@ -1,6 +1,6 @@
 package com.rechain.dao.user.chain.reading;
 
-/** The reason why a reading is not complete. */
+/** The reason why a token's balances are not completely read yet. */
 public enum WaitingFor {
     /** Its block is not final. */
     FINALITY,

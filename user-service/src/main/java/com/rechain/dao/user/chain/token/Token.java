@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ERC-20 token as it is stored.
- *
  * @param seenBlock the newest block when the token was looked up
  * @param deployment null until a final block has the contract
  * @param scannedBlock the last block whose logs were scanned
  * @param refusal null unless the state is {@code REFUSED}
+ * @param askedAt when a user last requested it; unused tokens are deleted a week later
  */
 public record Token(
         UUID id,
@@ -28,7 +28,10 @@ public record Token(
         @Nullable TokenProblem refusal,
         Instant askedAt) {
 
-    /** The result of the last daily reading, unless a vote's reading has not added up since. */
+    /**
+     * Whether the token is usable. Daily readings of its balances set the state; a vote's reading
+     * sets {@code REFUSED} if the balances do not add up.
+     */
     @Schema(name = "TokenState")
     public enum State {
         SCANNING,

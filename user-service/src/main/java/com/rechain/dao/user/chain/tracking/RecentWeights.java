@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
-/** Asks the nodes for one holder's own weight, because the newest reading can be a day old. */
+/** Reads one token holder's weight from the chain, because stored balances can be a day old. */
 @ApplicationScoped
 public class RecentWeights {
     private static final Logger LOG = Logger.getLogger(RecentWeights.class);

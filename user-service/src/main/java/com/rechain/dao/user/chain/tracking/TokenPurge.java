@@ -19,8 +19,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Deletes expired readings, and ERC-20 tokens that no space uses. Child rows are deleted first, in
- * batches, so the next run can resume an interrupted purge.
+ * Deletes expired balance snapshots (readings), and ERC-20 tokens that no space uses. Child rows
+ * are deleted first, in batches, so the next run can resume an interrupted purge.
  */
 @Singleton
 class TokenPurge {

@@ -66,7 +66,9 @@ public class TokenService {
         return token;
     }
 
-    /** Calls {@link #track}, and schedules the next reading one lead time after the last. */
+    /**
+     * Calls {@link #track}, then reads the balances again: at most once per {@code leadSeconds}.
+     */
     TokenView refresh(Chain chain, Address contract, UUID accountId) {
         Token token = track(chain, contract, accountId, "contract");
         if (token.state() != Token.State.SCANNING) {
@@ -75,7 +77,9 @@ public class TokenService {
         return primary.call(c -> view(c, chain, token));
     }
 
-    /** Schedules the token's next reading for one lead time of the rule after the last. */
+    /**
+     * Has the token's balances read again soon: at most once per the rule's {@code leadSeconds}.
+     */
     public void readAgain(TokenRule rule) {
         primary.call(c -> TokenRows.find(c, rule))
                 .ifPresent(token -> expediteReading(token, Duration.ofSeconds(rule.leadSeconds())));

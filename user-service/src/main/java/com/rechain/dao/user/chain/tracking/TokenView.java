@@ -12,7 +12,7 @@ import com.rechain.dao.user.chain.token.TokenProblem;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A token, and the progress of finding its holders. */
+/** An ERC-20 token, and the progress of finding its holders. */
 @Schema(name = "Token")
 record TokenView(
         @Schema(examples = "1") long chainId,

@@ -53,9 +53,11 @@ public class Account {
     @Column(name = "avatar")
     private @Nullable String avatar;
 
+    /** Set only for a member without an email address: the space that manages the account. */
     @Column(name = "home_space_id")
     private @Nullable UUID homeSpaceId;
 
+    /** An email address that such a member shares with others. It cannot be used to sign in. */
     @Column(name = "shared_address")
     private @Nullable String sharedAddress;
 
@@ -125,7 +127,7 @@ public class Account {
         return account;
     }
 
-    /** Makes a new or closed account the active account of a wallet. */
+    /** Turns this new or closed account into the active account of a wallet. */
     void openFor(WalletView wallet, NewAccount names, Instant now) {
         walletChainId = wallet.chainId();
         walletAddress = wallet.address();

@@ -48,7 +48,7 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
         return list("emailKey in ?1", emailKeys);
     }
 
-    /** The ids of the accounts with one of these keys. Loads no entity. */
+    /** The ids of the accounts with one of these normalized email addresses. Loads no entity. */
     List<UUID> idsWithEmailKeys(Set<String> emailKeys) {
         return getEntityManager()
                 .createQuery("select a.id from Account a where a.emailKey in ?1", UUID.class)

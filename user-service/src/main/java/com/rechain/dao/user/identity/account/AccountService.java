@@ -233,8 +233,7 @@ public class AccountService {
     }
 
     /**
-     * Lets the holder of a suspended account sign in again, in the current transaction.
-     *
+     * Ends an account's suspension, in the current transaction.
      * @return the restored account; empty if no suspended account has this id
      */
     @Transactional(TxType.MANDATORY)

@@ -6,9 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A user's contact details.
- *
- * @param address the confirmed email address, or the shared one of a member without their own;
- *     otherwise null
+ * @param address the confirmed or shared email address; null if there is neither
+ * @param shared whether a member without their own address shares this one with others
  */
 public record ContactView(
         UUID id,

@@ -40,10 +40,7 @@ public class CredentialService implements AccountClosingStep, AccountMergeStep, 
         return credentials.password(accountId).map(Credential::passwordHash);
     }
 
-    /**
-     * Replaces the hash {@code present} by {@code next}; returns false if another request has
-     * replaced it meanwhile.
-     */
+    /** Replaces the password hash; returns false if another request has replaced it meanwhile. */
     @Transactional
     public boolean replace(UUID accountId, PasswordHash present, PasswordHash next) {
         Optional<Credential> credential =

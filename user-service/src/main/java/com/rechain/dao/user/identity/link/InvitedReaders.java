@@ -29,6 +29,7 @@ class InvitedReaders {
         this.primary = primary;
     }
 
+    /** The invitation that a link belongs to. */
     private record Origin(UUID id, UUID spaceId, UUID invitedBy) {}
 
     /** The recipients of these invitation links, by link id. */

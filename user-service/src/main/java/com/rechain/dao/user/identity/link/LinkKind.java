@@ -9,8 +9,8 @@ public enum LinkKind {
     ACCEPT_INVITATION,
     SIGN_IN,
     /**
-     * One row backs all ballot links of one member in one space. A row without an email address
-     * backs the code in one postal letter.
+     * Lets a member vote without signing in. One stored link serves all votes of one space. Without
+     * an email address, it stands for the code in one postal letter.
      */
     BALLOT
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the table {@code mail_link}, on the primary. */
+/** The SQL of {@code mail_link}, the table of links in mails, on the primary. */
 @ApplicationScoped
 class LinkRows {
     private static final String INSERT =

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.link;
 
-/** Whether a link can still be used. */
+/** Whether a link in a mail can still be used. */
 public enum LinkState {
     OPEN,
     USED,

@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Computes the token in a link: the link's id and 16 bytes of its HMAC, in base64url. The token is
- * deterministic, so nothing secret needs to be stored or sent in events.
+ * Computes the token in a mail link: the link's id and 16 bytes of its HMAC, in base64url. The
+ * token is deterministic, so nothing secret needs to be stored or sent in events.
  */
 @Singleton
 public class LinkTokens {

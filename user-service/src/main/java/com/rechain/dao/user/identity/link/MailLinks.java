@@ -163,13 +163,12 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
         rows.revoke(accountId, kinds, clock.instant());
     }
 
-    /** Revokes the account's sign-in links and ballot links. */
     @Transactional(TxType.MANDATORY)
     public void endAccess(UUID accountId) {
         rows.revoke(accountId, List.of(LinkKind.SIGN_IN, LinkKind.BALLOT), clock.instant());
     }
 
-    /** Revokes the links to the ballots of one space. */
+    /** Revokes the account's ballot links in one space. */
     @Transactional(TxType.MANDATORY)
     public void endBallotLinks(UUID spaceId, UUID accountId) {
         rows.revokeAbout(spaceId, accountId, LinkKind.BALLOT, clock.instant());

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.link;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A link with the times at which it was used or revoked. */
+/** A mail link with the times at which it was used or revoked. */
 record StoredLink(MailLink link, @Nullable Instant usedAt, @Nullable Instant revokedAt) {
     LinkState stateAt(Instant now) {
         if (usedAt != null) {

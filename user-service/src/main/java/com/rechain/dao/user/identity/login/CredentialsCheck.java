@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks, when the service starts in production, that keys are random and hashes strong enough. */
+/** Checks key, password-hash and cookie settings when the service starts in production. */
 @ApplicationScoped
 public class CredentialsCheck implements ProductionCheck {
     // Detects the example and development keys, which are 32 equal bytes.
     private static final int MIN_DIFFERENT_CHARACTERS = 8;
-    // Verifiers fetch the key set every 30 seconds.
+    // Verifiers fetch keys every 30 seconds, so a new key is published well before its use.
     private static final Duration MIN_PREPUBLISH = Duration.ofMinutes(1);
 
     private final TokenConfig tokens;

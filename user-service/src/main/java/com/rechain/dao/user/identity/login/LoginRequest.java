@@ -19,7 +19,7 @@ public record LoginRequest(
                         maxLength = 32)
                 @HandleForm
                 @Nullable String handle,
-        // Twice 128, because a character can take two UTF-16 units.
+        // The limit is 128 characters; {@code @Size} counts UTF-16 units, up to two for each.
         @Schema(
                         required = true,
                         examples = ExampleAccounts.DEMO_PASSWORD,

@@ -70,7 +70,7 @@ public class LoginService {
         this.metrics = metrics;
     }
 
-    /** The email address under which attempts are counted, and the account lookup. */
+    /** Identifies a sign-in: the email address that is throttled, and its account lookup. */
     private record Name(EmailAddress who, Supplier<Optional<AccountView>> account) {}
 
     /**

@@ -12,7 +12,7 @@ public enum MailNotice {
     IDENTITY_ADDED,
     /** An identity at the OpenID Connect provider was unlinked. */
     IDENTITY_REMOVED,
-    /** A new program token can act for the account. */
+    /** A new API token lets a program act for the account. */
     PROGRAM_TOKEN_CREATED,
     /** The account was suspended. The message says why. */
     ACCOUNT_SUSPENDED,

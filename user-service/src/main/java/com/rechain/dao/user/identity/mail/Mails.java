@@ -59,7 +59,7 @@ public class Mails {
                 MailRequested.TYPE, Objects.requireNonNullElse(mail.linkId(), mail.mailId()), mail);
     }
 
-    /** The account's language; null if unknown. Takes the same time without an account. */
+    /** The account's language; null if unknown. Queries even without an id, to hide that case. */
     public @Nullable String locale(@Nullable UUID accountId) {
         return contacts.locale(accountId == null ? NO_ACCOUNT : accountId).orElse(null);
     }

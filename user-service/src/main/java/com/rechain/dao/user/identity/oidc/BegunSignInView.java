@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.oidc;
 
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The provider's sign-in URL. */
+/** The URL of the OpenID Connect provider's sign-in page. */
 @Schema(name = "BegunSignIn")
 public record BegunSignInView(
         @Schema(

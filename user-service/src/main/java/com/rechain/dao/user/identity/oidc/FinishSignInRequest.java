@@ -5,7 +5,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The parameters of the provider's redirect back to this platform. */
+/** The parameters with which the OpenID Connect provider redirects back to this platform. */
 public record FinishSignInRequest(
         @Schema(required = true, description = "From the address that you came back to")
                 @NotNull

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Whether people can sign in with a provider, and with a wallet. */
+/** Whether people can sign in with an OpenID Connect provider, and with a wallet. */
 @Schema(name = "ProviderOffer")
 public record OfferView(
         boolean offered,

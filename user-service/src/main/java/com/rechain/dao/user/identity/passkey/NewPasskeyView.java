@@ -12,7 +12,6 @@ public record NewPasskeyView(
                                 "Shown once: keep them where you find them without your devices. Empty if you still have"
                                         + " some")
                 List<String> recoveryCodes) {
-    /** Copies the list. */
     public NewPasskeyView {
         recoveryCodes = List.copyOf(recoveryCodes);
     }

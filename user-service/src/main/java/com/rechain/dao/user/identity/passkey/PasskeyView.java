@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A passkey as its holder sees it. */
+/** A passkey as its owner sees it. */
 @Schema(name = "Passkey")
 public record PasskeyView(
         UUID id,

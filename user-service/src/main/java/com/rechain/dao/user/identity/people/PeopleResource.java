@@ -69,6 +69,7 @@ public class PeopleResource {
                         ? reads.find(ids.stream().map(PeopleResource::id).toList())
                         : Handle.parse(handle).flatMap(reads::find).stream().toList();
         if (handle == null) {
+            // Lets the gateway cache the response for all users, until a profile changes.
             parts.forAnyone(found.stream().map(one -> PublicAccountView.tag(one.id())).toList());
         }
         return Response.ok(new People(found)).build();

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Exports a user's sessions and program tokens, without their secrets. */
+/** Exports a user's sessions and API tokens, without secrets, for the personal data download. */
 @ApplicationScoped
 class AccessData implements PersonalData {
     private static final String SESSIONS =

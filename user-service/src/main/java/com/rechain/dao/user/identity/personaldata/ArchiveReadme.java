@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The text that explains the files of the archive, in the language of its reader. */
+/** The README in the ZIP file of a user's personal data, in the user's language. */
 final class ArchiveReadme {
     private static final Locale DEFAULT = Locale.ENGLISH;
     private static final Map<Locale, String> TEXTS =
@@ -29,8 +29,7 @@ final class ArchiveReadme {
     private ArchiveReadme() {}
 
     /**
-     * The text for the holder of {@code account}.
-     *
+     * The README for {@code account}.
      * @param acceptLanguage the languages of the browser, for an account without a language
      */
     static String of(AccountView account, @Nullable String acceptLanguage, Instant now) {

@@ -17,7 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jboss.logging.Logger;
 
-/** Writes the archive of a person's data. */
+/** Streams a ZIP file with a user's personal data from this service and the other services. */
 @ApplicationScoped
 class ArchiveWriter {
     private static final Logger LOG = Logger.getLogger(ArchiveWriter.class);

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.personaldata;
 
-/** The parts of the archive that other services store. */
+/** The files in a user's personal data export that other services provide. */
 enum RemotePart {
     PROPOSALS("proposal-service", "proposals.json"),
     VOTES("voting-service", "votes.json"),

@@ -25,8 +25,8 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.jboss.logging.Logger;
 
 /**
- * Fetches the archive parts that other services store. Each part is streamed with backpressure, so
- * its size does not matter.
+ * Fetches a user's personal data from the other services, for the ZIP export. Each part is streamed
+ * with backpressure, so its size does not matter.
  */
 @ApplicationScoped
 class RemoteParts {

@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.programtoken;
 
 import java.time.Duration;
 
-/** The result of creating a program token. */
+/** The result of creating a program token (a personal API token). */
 public sealed interface CreateTokenOutcome {
     record Created(NewProgramTokenView token) implements CreateTokenOutcome {}
 

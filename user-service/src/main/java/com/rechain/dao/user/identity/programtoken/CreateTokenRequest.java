@@ -9,7 +9,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request for a new program token. */
+/** The body of a request for a new program token (a personal API token). */
 public record CreateTokenRequest(
         @Schema(required = true, examples = "Monthly report", minLength = 1, maxLength = 100)
                 @NotNull

@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.programtoken;
 
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A new token for a program, with its secret. */
+/** A new program token (a personal API token), with its secret. */
 @Schema(name = "NewProgramToken")
 public record NewProgramTokenView(
         @Schema(description = "The secret. It is shown only now") String token,

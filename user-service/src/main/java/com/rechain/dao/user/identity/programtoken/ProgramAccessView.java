@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.programtoken;
 
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The access token that a program gets in exchange for its program token. */
+/** The short-lived access token that a program gets in exchange for its personal API token. */
 @Schema(name = "ProgramAccess")
 public record ProgramAccessView(
         @Schema(description = "A JSON Web Token (RFC 9068)") String accessToken,

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The text of a token for a program: 256 random bits. It begins with {@code dao_}, so that scanners
- * find tokens that were published by mistake.
+ * The secret of a personal API token: 256 random bits. It begins with {@code dao_}, so that
+ * scanners find tokens that were published by mistake.
  */
 record ProgramSecret(String text) {
     private static final String PREFIX = "dao_";

@@ -38,7 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Manages the tokens of the caller's programs over HTTP. */
+/** Lists, creates and revokes the caller's program tokens (personal API tokens) over HTTP. */
 @Path("/api/v1/users/me/tokens")
 @Tag(name = "users")
 @Authenticated

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL of the table {@code program_token}, on the primary. */
+/** The SQL of {@code program_token}, the table of personal API tokens, on the primary. */
 @ApplicationScoped
 class ProgramTokenRows {
     private static final String INSERT =

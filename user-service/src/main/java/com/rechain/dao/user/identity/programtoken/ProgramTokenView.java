@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A program token without its secret. */
+/** A program token (a personal API token) without its secret. */
 @Schema(name = "ProgramToken")
 public record ProgramTokenView(
         UUID id,

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, lists and revokes the tokens of people's programs. */
+/** Creates, lists and revokes program tokens: personal API tokens for users' scripts. */
 @ApplicationScoped
 public class ProgramTokens implements AccountClosingStep {
     // The limit per account. Concurrent requests may exceed it by a few.

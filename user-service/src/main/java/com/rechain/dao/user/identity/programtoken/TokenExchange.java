@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Exchanges the token of a program for an access token that all services verify. */
+/** Exchanges a personal API token for a short-lived access token that all services verify. */
 @ApplicationScoped
 class TokenExchange {
     private final ProgramTokenRows rows;

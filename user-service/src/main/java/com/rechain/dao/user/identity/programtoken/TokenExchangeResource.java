@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Exchanges a program token for a short-lived access token, over HTTP. */
+/** Exchanges a program token (a personal API token) for a short-lived access token. */
 @Path("/api/v1/auth/token")
 @Tag(name = "auth")
 @Produces(MediaType.APPLICATION_JSON)

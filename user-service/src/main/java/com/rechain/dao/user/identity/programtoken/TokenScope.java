@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.programtoken;
 
 import java.util.Locale;
 
-/** What a program may do for its owner. Each scope includes those before it. */
+/** What a program may do with a user's API token. Each scope includes those before it. */
 public enum TokenScope {
     /** Read what the owner can read. */
     READ,

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Takes requests of people who have forgotten their password. */
+/** Lets people who have forgotten their password request a reset link, over HTTP. */
 @Path("/api/v1/auth/forgot-password")
 @Tag(name = "auth")
 @Produces(MediaType.APPLICATION_JSON)

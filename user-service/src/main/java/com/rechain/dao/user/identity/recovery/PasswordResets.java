@@ -63,7 +63,7 @@ public class PasswordResets {
         return delay;
     }
 
-    /** Mails a link to the holder of {@code account}, in the current transaction. */
+    /** Mails a reset link to the account's email address, in the current transaction. */
     @Transactional(TxType.MANDATORY)
     public void request(AccountView account) {
         links.create(

@@ -29,8 +29,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Restores an account's previous email address. The person who changed it knew the password, so the
- * password is removed, all sessions end, and the restored address gets a reset link.
+ * Restores an account's previous email address when its user clicks the undo link. The person who
+ * changed the address knew the password, so the password is removed, all sessions end, and the
+ * restored address gets a reset link.
  */
 @ApplicationScoped
 public class UndoAddressChangeAction implements LinkAction {

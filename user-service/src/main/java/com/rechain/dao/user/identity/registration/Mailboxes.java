@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * Finds accounts with the same mailbox in another spelling of its domain. The unique key cannot do
- * this: it compares exact spellings, because two older accounts may share a mailbox.
+ * Finds accounts with the same email address in another spelling of its domain. The unique key
+ * cannot do this: it compares exact spellings, because two older accounts may share a mailbox.
  */
 @ApplicationScoped
 class Mailboxes {

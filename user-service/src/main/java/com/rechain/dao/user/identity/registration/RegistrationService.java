@@ -80,6 +80,7 @@ public class RegistrationService {
         return account;
     }
 
+    /** Creates an account that gets its email address only by confirming it: another holds it. */
     private AccountView createClaimant(NewAccount wanted) {
         AccountView account = accounts.registerClaimant(wanted);
         confirmations.requestForClaimant(account, wanted.email());

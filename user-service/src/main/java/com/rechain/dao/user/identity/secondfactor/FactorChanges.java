@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Handles the side effects of every change to an account's second factors: recovery codes, a
- * notification mail and a security log entry.
+ * Locks, counts and removes an account's second factors, and handles the side effects of every
+ * change: recovery codes, a notification mail and a security log entry.
  */
 @ApplicationScoped
 public class FactorChanges implements AccountClosingStep {

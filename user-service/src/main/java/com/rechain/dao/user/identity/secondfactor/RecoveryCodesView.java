@@ -10,7 +10,6 @@ public record RecoveryCodesView(
                         description =
                                 "Keep them where you find them without your devices. Empty if you still have some")
                 List<String> recoveryCodes) {
-    /** Copies the list. */
     public RecoveryCodesView {
         recoveryCodes = List.copyOf(recoveryCodes);
     }

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what to do with a refresh token that a client sends, as a pure function of the token's
  * state.
- *
- * <p>A token can be used once. A second use means that two clients have it and one may have stolen
- * it, so the session ends. The exception is a grace period for the same client, because clients
- * retry after lost responses, possibly several times, or refresh from two tabs. Within it, the
- * token is rotated again. A thief would need the same IP address and user agent within that time.
+ * <p>A token can be used once: it is then rotated, that is, replaced by a new one. A second use
+ * means that two clients have it and one may have stolen it, so the session ends. The exception is
+ * a grace period for the same client, because clients retry after lost responses, possibly several
+ * times, or refresh from two tabs. Within it, the token is rotated again. A thief would need the
+ * same IP address and user agent within that time.
  */
 sealed interface RefreshDecision {
     /** The token is the newest of its session: it is rotated. */

@@ -13,7 +13,6 @@ public record RefreshSecret(String text) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int LENGTH = 32;
 
-    /** A new random token. */
     static RefreshSecret make() {
         byte[] bytes = new byte[LENGTH];
         RANDOM.nextBytes(bytes);

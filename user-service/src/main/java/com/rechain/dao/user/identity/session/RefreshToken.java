@@ -27,6 +27,7 @@ class RefreshToken {
     @Column(name = "issued_at")
     private Instant issuedAt;
 
+    /** When a newer token replaced this one; null while it is the newest of its session. */
     @Column(name = "rotated_at")
     private @Nullable Instant rotatedAt;
 

@@ -30,6 +30,7 @@ class Session {
     @Column(name = "address")
     private String address;
 
+    /** The sequence number of the session's newest refresh token, from 1. */
     @Column(name = "generation")
     private long generation;
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class SessionService implements AccountClosingStep, AccountMergeStep {
 
-    // Limits a contract wallet's session, so that a former owner does not stay signed in.
+    // Limits sessions of smart-contract wallets, so that a former owner is signed out.
     private static final Duration CONTRACT_LIFETIME = Duration.ofDays(1);
 
     private final SessionRepository sessions;

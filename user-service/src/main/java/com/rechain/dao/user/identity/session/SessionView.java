@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A session as its holder sees it. */
+/** A session as its user sees it. */
 @Schema(name = "Session")
 public record SessionView(
         UUID id,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The trusted keys that this instance has loaded. Immutable. */
+/** The unrevoked keys for signing access tokens that this instance has loaded. Immutable. */
 record KeyRing(List<Entry> entries) {
     static final KeyRing EMPTY = new KeyRing(List.of());
 

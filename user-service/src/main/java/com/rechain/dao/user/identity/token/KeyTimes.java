@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.token;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** When a key begins to sign, and when it was revoked. */
+/** When a signing key of access tokens is activated, and when it was revoked. */
 record KeyTimes(String kid, Instant activatesAt, @Nullable Instant revokedAt) {
     boolean isTrusted() {
         return revokedAt == null;

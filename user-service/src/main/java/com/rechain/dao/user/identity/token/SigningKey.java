@@ -7,7 +7,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A stored key pair. The private key is encrypted. */
+/** A stored key pair that signs access tokens. The private key is encrypted. */
 @Entity
 @Table(name = "signing_key")
 class SigningKey {

@@ -8,7 +8,7 @@ import java.time.Duration;
 sealed interface SecondFactorOutcome {
     record SignedIn(OpenedSession session, AccountView account) implements SecondFactorOutcome {}
 
-    /** The ticket was used, has expired, or the password has changed since. */
+    /** The ticket from the password step is used or expired, or the password has changed. */
     record Expired() implements SecondFactorOutcome {}
 
     /** The code or passkey is wrong, or was used before. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a request that completes a sign-in. */
+/** The body of a request that completes a sign-in with a second factor. */
 @Schema(description = "Send one of code, recoveryCode and credential.")
 public record SecondFactorRequest(
         @Schema(

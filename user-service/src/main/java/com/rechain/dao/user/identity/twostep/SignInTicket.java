@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @param token works once, and for this account and password only
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by agreement
+@SuppressWarnings("ArrayRecordComponent") // callers must not modify the array
 record SignInTicket(UUID accountId, byte[] token) {
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{75}");
     private static final int ID_LENGTH = 16;

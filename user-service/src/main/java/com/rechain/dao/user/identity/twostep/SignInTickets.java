@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Issues and validates sign-in tickets. A ticket stops working when the password changes, so that a
- * stolen password cannot be used any more.
+ * Issues and validates the tickets that prove a correct password during the second-factor step. A
+ * ticket stops working when the password changes, so a stolen password becomes useless.
  */
 @ApplicationScoped
 class SignInTickets {

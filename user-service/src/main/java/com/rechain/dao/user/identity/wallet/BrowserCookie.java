@@ -9,8 +9,8 @@ import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
 /**
- * The cookie that ties sign-in messages to one browser. Neither scripts nor other sites can read or
- * send it.
+ * The cookie that ties a wallet's sign-in messages to one browser. Neither scripts nor other sites
+ * can read or send it.
  */
 @Singleton
 class BrowserCookie {

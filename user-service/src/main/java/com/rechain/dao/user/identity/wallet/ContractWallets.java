@@ -14,8 +14,8 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * Asks contracts whether they accept a signature (ERC-1271), also before they are deployed
- * (ERC-6492).
+ * Asks smart-contract wallets whether they accept a signature (ERC-1271), even before they are
+ * deployed (ERC-6492).
  */
 @ApplicationScoped
 class ContractWallets {

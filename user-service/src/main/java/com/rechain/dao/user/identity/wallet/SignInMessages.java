@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Builds EIP-4361 messages, and validates them when they come back signed. The nonce is a one-time
- * token that is bound to the rest of the text and to one browser, so nothing is stored before a
- * sign-in, and any change to the text is detected.
+ * Builds Sign-In with Ethereum (EIP-4361) messages, and validates them when they come back signed.
+ * The nonce is a one-time token that is bound to the rest of the text and to one browser, so
+ * nothing is stored before a sign-in, and any change to the text is detected.
  */
 @ApplicationScoped
 class SignInMessages {
-    /** The owners of a contract may need hours to sign. */
+    /** The owners of a multisig wallet may need hours to sign. */
     static final Duration VALID_FOR = Duration.ofDays(1);
 
     private static final String TEXT =

@@ -83,7 +83,7 @@ class WalletSignIns {
             byte[] signature,
             @Nullable String locale,
             Client client) {
-        // Try key recovery first, because a key's address may have code too (EIP-7702).
+        // Check for a key signature first: a key's address may have code too (EIP-7702).
         boolean isContract = !KeyRecovery.isSignedBy(challenge.address(), hash, signature);
         Optional<Problem> refusal =
                 isContract

@@ -69,7 +69,7 @@ public class Suspensions {
         return new Suspended();
     }
 
-    /** Lets the holder of a suspended account sign in again. */
+    /** Ends an account's suspension, so that its user can sign in again. */
     @Transactional
     SuspensionOutcome restore(UUID operatorId, UUID accountId) {
         AccountView account = accounts.restore(accountId).orElse(null);

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.operator.space;
 
-/** The result of setting the limits of a space. */
+/** The result of setting a space's limits on members, open proposals and invitations. */
 sealed interface LimitsOutcome {
     record Set(LimitsView limits) implements LimitsOutcome {}
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and sets the limits of spaces, in the primary database. */
+/** Reads and sets a space's limits on members, open proposals and invitations. */
 @ApplicationScoped
 class LimitsService {
     private static final String FIND =

@@ -4,7 +4,7 @@ import com.rechain.dao.user.spaces.core.space.lookup.Placement;
 import jakarta.validation.constraints.NotNull;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** How an operator wants a space to be listed. */
+/** An operator's request to place a space on the start page, or to mark it as official. */
 @Schema(name = "ListingRequest")
 public record ListingRequest(
         @NotNull Placement placement,

@@ -49,8 +49,8 @@ class ListingService {
     }
 
     /**
-     * Updates the listing. Only one space can be a token's official space, and only one the
-     * organisation, so the previous one loses that status.
+     * Updates the listing. An ERC-20 token has one official space, and the platform one {@link
+     * Placement#ORGANISATION}, so the previous space loses that status.
      */
     @Transactional
     void set(UUID operatorId, PlatformSpaceView space, ListingRequest request) {

@@ -10,8 +10,8 @@ import jakarta.transaction.Transactional;
 import java.util.UUID;
 
 /**
- * Closes and reopens spaces. It locks the space's roster, so that no member joins while the space
- * is being closed.
+ * Closes and reopens spaces. It locks the space's member list, so that no member joins while the
+ * space is being closed.
  */
 @ApplicationScoped
 class SpaceClosing {

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads the audit log. Entries are never changed, and deleted after a time. */
+/**
+ * Writes and reads the audit log of operators' actions and role changes. Entries are never changed,
+ * and are deleted after a time.
+ */
 @ApplicationScoped
 public class AuditLog {
     private static final String INSERT =

@@ -13,7 +13,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
-/** The value must be the key of a picture. Null is valid. */
+/** The value must be the file key of an uploaded picture. Null is valid. */
 @Target({FIELD, PARAMETER})
 @Retention(RUNTIME)
 @Constraint(validatedBy = PictureKey.Check.class)

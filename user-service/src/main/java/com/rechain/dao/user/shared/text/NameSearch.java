@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 public record NameSearch(String part) {
     private static final int MAX_LENGTH = 100;
 
-    // Both databases have this collation. Handles are stored in ASCII, so they are converted first.
-    // LOCATE would compare as many bytes as the part has, and miss the same letter with an accent.
+    // MySQL and MariaDB both have this collation. Handles are stored in ASCII, so they are
+    // converted first. LIKE is used because LOCATE compares a fixed number of bytes, and would miss
+    // accented letters.
     private static final String CONTAINS =
             "CONVERT(%s USING utf8mb4) COLLATE utf8mb4_unicode_520_ci LIKE ? ESCAPE '!'";
     private static final Pattern WILDCARD = Pattern.compile("[!%_]");

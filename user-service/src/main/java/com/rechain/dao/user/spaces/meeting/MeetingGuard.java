@@ -47,6 +47,7 @@ public class MeetingGuard {
                 "owners, admins and the officers of the meeting");
     }
 
+    /** Returns the meeting if the caller is its chair or secretary, an owner or an admin. */
     public Meeting forLeader(String idOrSlug, UUID meetingId) {
         return require(
                 idOrSlug,
@@ -65,9 +66,8 @@ public class MeetingGuard {
     }
 
     /**
-     * Throws {@code state-conflict} before the notice, once the meeting is finished or called off,
-     * and in a rehearsal.
-     *
+     * Throws {@code state-conflict} unless the meeting has been announced and its minutes are not
+     * finished. Canceled meetings and rehearsals are rejected too.
      * @param refusal the start of the error message for a rehearsal
      */
     public static Meeting requireUnderWay(Meeting meeting, String refusal) {

@@ -37,7 +37,6 @@ public class HolderResource {
         this.holders = holders;
     }
 
-    /** The largest holders. */
     @Schema(name = "SpaceHolderList")
     record HolderList(List<HolderView> items) {}
 

@@ -32,7 +32,7 @@ class SpaceHolders implements VotingPower, ElectorateSizes, ForTokenSpaces {
         this.memberCounts = memberCounts;
     }
 
-    /** The holders under the current settings; empty until the chain has been read once. */
+    /** The holders under the current settings; empty until the first balance snapshot. */
     Optional<Listing> listing(SpaceView space) {
         return Optional.ofNullable(settings.latest(space.id()).settings().token())
                 .flatMap(token -> listings.newest(token.rule()));
@@ -62,7 +62,7 @@ class SpaceHolders implements VotingPower, ElectorateSizes, ForTokenSpaces {
         return listing(space).map(listing -> view(listing, listings.holding(listing, address)));
     }
 
-    /** The largest holders; none before the first reading. */
+    /** The largest holders; none before the first balance snapshot. */
     List<HolderView> largest(SpaceView space) {
         return listing(space).stream()
                 .flatMap(listing ->

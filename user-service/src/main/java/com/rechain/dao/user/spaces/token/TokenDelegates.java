@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the delegates of a token space in the newest reading of the chain. */
+/** Finds the delegates of an ERC-20 token space in the newest snapshot of the chain. */
 @ApplicationScoped
 class TokenDelegates implements Delegates, ForTokenSpaces {
     private final SpaceHolders holders;

@@ -8,7 +8,7 @@ import com.rechain.dao.user.spaces.core.kind.SpacePolicy;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Refuses the features that would replace the chain or a wallet in a token space. */
+/** Rejects the features that make no sense in a space whose weights come from an ERC-20 token. */
 @ApplicationScoped
 class TokenPolicy implements SpacePolicy, ForTokenSpaces {
     private final Chains chains;

@@ -70,7 +70,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
     }
 
     /**
-     * The own plus the delegated weight of an account. Only a full reading of the chain finds new
+     * The own plus the delegated weight of an account. Only a full snapshot of the chain finds new
      * delegations, so this requests one if a wallet has less than {@code needed}.
      */
     private Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {

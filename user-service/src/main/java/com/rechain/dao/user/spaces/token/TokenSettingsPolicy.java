@@ -46,7 +46,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
     public Settings initial(Settings fromTemplate, NewSpace space) {
         Map<String, Object> rules =
                 new HashMap<>(Objects.requireNonNull(fromTemplate.defaultRules()));
-        // The token settings decide about delegation.
+        // In a token space, the token settings control delegation, not the voting rules.
         rules.remove("delegation");
         String threshold = Objects.requireNonNullElse(space.proposalThreshold(), DEFAULT_THRESHOLD);
         return new Settings(

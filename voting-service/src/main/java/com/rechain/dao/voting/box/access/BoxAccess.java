@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks who may see a box. In a private space, only current members may see boxes and vote. All
- * others get "not found", including members who left after the vote began.
+ * Checks who may see a vote's ballot box. In a private space, only current members may see boxes
+ * and vote. All others get "not found", including members who left after the vote began.
  */
 @ApplicationScoped
 public class BoxAccess {

@@ -30,7 +30,9 @@ public class HiddenTallyCheck {
                 : Optional.empty();
     }
 
-    /** The same for a known status, which is empty if the box is not stored yet. */
+    /**
+     * Like the method above, with the status in {@code row}: empty if the box is not stored yet.
+     */
     public static Optional<Problem> refusal(
             Box box, Optional<BoxStatus> row, Instant now, String what) {
         if (!box.hidesUntilClose()) {

@@ -95,8 +95,9 @@ public record VoteRoll(
     }
 
     /**
-     * The roll for checking paper ballots. A giver's own paper ballot replaces the one cast by
-     * their proxy holder, and the holder's paper ballot does not carry that giver's weight.
+     * The roll for checking paper ballots. A represented member's own paper ballot replaces the one
+     * cast by their proxy holder, and the holder's paper ballot does not carry that member's
+     * weight.
      */
     public VoteRoll forPaper() {
         Set<UUID> inPerson = new HashSet<>(voted);
@@ -129,7 +130,7 @@ public record VoteRoll(
         return Attendance.of(own, flows, voted).present().voters();
     }
 
-    /** Flows are numbered from 0 without gaps. */
+    /** Reads all flows. They are numbered from 0 without gaps, so a count serves as the cursor. */
     private static List<Flow> flows(Connection connection, Box box) throws SQLException {
         List<Flow> all = new ArrayList<>();
         List<Flow> page;

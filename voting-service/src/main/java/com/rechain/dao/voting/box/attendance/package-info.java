@@ -1,7 +1,4 @@
-/**
- * The attendance of a meeting's vote: its frozen electorate, matched with the journal and the
- * ballots.
- */
+/** Computes who attended a meeting's vote, from its electorate, the check-ins and the ballots. */
 @NullMarked
 package com.rechain.dao.voting.box.attendance;
 

@@ -2,7 +2,7 @@ package com.rechain.dao.voting.box.ballot;
 
 import java.time.Instant;
 
-/** The outcome of a ballot. The first four are sent only after the commit that they report. */
+/** The outcome of casting a ballot. Outcomes with a receipt are sent only after the commit. */
 public sealed interface CastOutcome {
 
     /** The voter's first ballot is stored. */
@@ -29,7 +29,7 @@ public sealed interface CastOutcome {
 
     record AlreadyVoted(int revision, Instant castAt) implements CastOutcome {}
 
-    /** A proxy holder's ballot was refused because the giver has already voted. */
+    /** A proxy holder's ballot was refused because the represented member has already voted. */
     record GiverVoted() implements CastOutcome {}
 
     /** A signed ballot has the wrong revision; {@code expected} is the right one. */

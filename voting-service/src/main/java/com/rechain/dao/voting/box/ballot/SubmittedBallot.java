@@ -87,7 +87,7 @@ public record SubmittedBallot(
                 null);
     }
 
-    /** A paper ballot, from a row of a confirmed sheet. */
+    /** A paper ballot, from a row of the tellers' confirmed record. */
     public static SubmittedBallot onPaper(
             Box box, UUID voterId, String choice, Instant confirmedAt) {
         return new SubmittedBallot(

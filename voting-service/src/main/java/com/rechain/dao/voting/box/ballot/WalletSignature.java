@@ -7,10 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A wallet's signature of a ballot.
- *
- * @param revision the revision that it covers
- * @param hex its bytes as they were sent: 0x and lower-case digits
- * @param block the block at which a contract accepted it; null for the signature of a key
+ * @param revision the ballot's number among this voter's ballots, from 1
+ * @param hex the signature as it was sent: 0x and lower-case digits
+ * @param block the block at which a contract wallet accepted it; null for the signature of a key
  */
 public record WalletSignature(Address voter, int revision, String hex, @Nullable Long block) {
     public byte[] bytes() {

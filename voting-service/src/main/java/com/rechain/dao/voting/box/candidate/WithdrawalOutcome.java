@@ -12,7 +12,7 @@ sealed interface WithdrawalOutcome {
             @Schema(description = "The numbers of the candidates, from 1") List<Integer> withdrawn)
             implements WithdrawalOutcome {}
 
-    /** The vote fills no seats. */
+    /** The vote is not an election, so it has no candidates. */
     record NoElection() implements WithdrawalOutcome {}
 
     /** There is no such option, or it is the default one. */

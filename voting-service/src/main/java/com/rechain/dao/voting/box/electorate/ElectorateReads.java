@@ -93,7 +93,7 @@ public class ElectorateReads {
                 last -> Cursor.encode(last.number()));
     }
 
-    /** Whether a giver's entire weight flows directly to this proxy holder. */
+    /** Whether a member has delegated their entire weight directly to this proxy holder. */
     public boolean holdsAllOf(UUID proposalId, UUID holderId, UUID giverId) {
         return reads.read(
                 connection -> FlowRows.isWhole(connection, proposalId, giverId, holderId));

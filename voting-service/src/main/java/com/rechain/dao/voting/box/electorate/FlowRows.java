@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL that reads the flows of delegated weight. */
+/** Reads the flows of a vote: amounts of delegated weight, each from its owner to a delegate. */
 final class FlowRows {
     private static final String SHOWN =
             """

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds a voter's weight as callers may see it. A person who has just accepted an invitation is
- * admitted first.
+ * Looks up a voter's weight and delegations for display. An invitee who has just joined the space
+ * is first added to the electorate.
  */
 @ApplicationScoped
 public class VoterLookup {

@@ -10,7 +10,9 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A voter's entry in the API, with its leaf hash under the electorate's Merkle root. */
+/**
+ * A voter's weight and delegations in the API, with the leaf hash in the electorate's Merkle tree.
+ */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record VoterView(
         UUID proposalId,

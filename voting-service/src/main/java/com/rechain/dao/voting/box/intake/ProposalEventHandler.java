@@ -62,8 +62,8 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     /**
-     * Fetches and logs the vote's meeting, which must happen outside the vote's transaction.
-     * Returns true only to drop a late event of a deleted rehearsal.
+     * Prepares a publication outside its transaction: fetches and logs the vote's meeting, if any.
+     * Returns true, which skips the event, only for a vote of a deleted meeting rehearsal.
      */
     @Override
     public boolean handleAlone(Event event) {

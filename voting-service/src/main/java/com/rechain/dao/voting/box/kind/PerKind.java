@@ -10,9 +10,7 @@ public final class PerKind<T> {
     private final Map<Class<?>, T> byKind = new HashMap<>();
     private final T ordinary;
 
-    /**
-     * @param ordinary serves all kinds without a bean of their own
-     */
+    /** Uses {@code ordinary} for all kinds without a bean of their own. */
     public PerKind(Instance<T> beans, T ordinary) {
         this.ordinary = ordinary;
         for (Instance.Handle<T> bean : beans.handles()) {

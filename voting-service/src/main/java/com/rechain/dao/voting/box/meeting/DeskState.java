@@ -19,7 +19,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A meeting's journal entries, and the attendance and proxies derived from them. Immutable. */
+/**
+ * A meeting's check-in state: its journal (the log of arrivals, departures and proxies), and the
+ * attendance and proxies derived from it. Immutable.
+ */
 public final class DeskState {
     /**
      * Members are hashed into this many buckets, so a new entry makes only a few clients reload.
@@ -52,7 +55,7 @@ public final class DeskState {
         entries.stream().filter(entry -> !isUndone(entry.number())).forEach(this::apply);
     }
 
-    /** The file omits pending entries, so references to undone entries are renumbered. */
+    /** Builds the archived journal. It omits pending entries, so undo references are renumbered. */
     private static JournalFile fileOf(List<JournalEntry> entries) {
         List<JournalFile.Entry> lines = new ArrayList<>();
         Map<Integer, Integer> positions = new HashMap<>();
@@ -130,12 +133,12 @@ public final class DeskState {
         return present;
     }
 
-    /** Maps the giver of each proxy in force to the proxy holder. */
+    /** Maps each represented member to their current proxy holder. */
     public Map<UUID, UUID> holders() {
         return holders;
     }
 
-    /** The proxies that a second officer has yet to confirm, keyed by giver. */
+    /** The proxies that a second officer has yet to confirm, keyed by the represented member. */
     public Map<UUID, JournalEntry> waiting() {
         return Collections.unmodifiableMap(waiting);
     }

@@ -14,10 +14,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A meeting with its journal.
- *
+ * The live state of a meeting: its agenda, its current item and who is present.
  * @param subjectId the item or amendment that the chair called last
- * @param desk the journal, with the current attendance and proxies
+ * @param desk the log of check-ins and proxies, with the current attendance
  */
 public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState desk) {
     private static final Duration DOORS_OPEN = Duration.ofHours(1);

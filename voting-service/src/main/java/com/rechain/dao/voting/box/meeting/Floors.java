@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and caches meetings with their journals. A database read takes one statement, plus one for
- * each part (agenda, journal) that changed since the previous read.
+ * Reads and caches the live state (floor) of meetings: the agenda and the attendance journal. A
+ * database read takes one statement, plus one for each of the two that changed since the previous
+ * read.
  */
 @Startup
 @ApplicationScoped

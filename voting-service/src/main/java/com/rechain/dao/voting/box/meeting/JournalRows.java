@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the journals of meetings. */
+/** The SQL of a meeting's journal: the log of arrivals, departures and proxies. */
 public final class JournalRows {
     /** Vitess refuses a result of more than 10,000 rows. */
     static final int PAGE = 1_000;

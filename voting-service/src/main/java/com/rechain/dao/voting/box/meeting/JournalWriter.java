@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Gatherers;
 
-/** Appends journal entries, and emits an event for each proxy that they start or end. */
+/** Appends to a meeting's attendance journal, and emits an event when a proxy starts or ends. */
 @ApplicationScoped
 public class JournalWriter {
     private final Outbox outbox;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the copies of meetings. */
+/** The SQL of the local copies of meetings, which are fetched from proposal-service. */
 final class MeetingRows {
     private static final String HEAD =
             "SELECT version, announced_version, logged_steps, journal_entries, subject_id FROM meeting WHERE meeting_id = ?";
@@ -28,7 +28,11 @@ final class MeetingRows {
 
     private MeetingRows() {}
 
-    /** A row without its document. */
+    /**
+     * A meeting's row without its JSON document.
+     * @param announcedVersion the highest version that an event named but that could not be fetched
+     * @param loggedSteps how many of the meeting's steps are already in the public log
+     */
     record Head(
             long version,
             long announcedVersion,

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Decides which entries a notice or a postponement adds to a journal. Pure. */
+/**
+ * Computes the entries that a meeting's attendance journal gets when the meeting is announced (its
+ * notice) or postponed. Has no side effects.
+ */
 public final class NoticeEntries {
     private NoticeEntries() {}
 

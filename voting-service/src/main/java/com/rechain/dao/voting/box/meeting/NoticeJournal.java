@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Updates the journal when a meeting is noticed or postponed. It writes in the transaction that
- * stores the step, so each step takes effect once, and before any later vote.
+ * Updates a meeting's attendance journal when the meeting is announced or postponed. It writes in
+ * the transaction that stores that step, so each step takes effect once, and before any later vote.
  */
 @ApplicationScoped
 class NoticeJournal {

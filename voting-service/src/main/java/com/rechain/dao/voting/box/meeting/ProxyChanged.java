@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** The event meeting.proxy-changed.v1, which triggers mails to the proxy holder and giver. */
+/**
+ * The event meeting.proxy-changed.v1, which triggers mails to both parties of a proxy.
+ * @param holds true if {@code holderId} now represents {@code giverId}; false if that has ended
+ */
 public record ProxyChanged(
         UUID meetingId,
         UUID spaceId,

@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns the steps of a meeting into records of the public log. */
+/** Turns a meeting's steps (notice, amendments, opened votes…) into records of the public log. */
 public record StepRecords(Meeting meeting) {
     /**
      * The records of all steps but the first {@code logged}. The minutes are logged with their

@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A paper sheet as recorded in the public log. Counting reads only this, so paper ballots cannot
- * count without being logged.
- *
+ * The tellers' confirmed record (sheet) of paper ballots, as it is in the public log. Counting
+ * reads only this, so paper ballots cannot count without being logged.
+ * @param urn the totals if the ballots are anonymous; null if each voter's choice is listed
  * @param cast the number and weight of the sheet's ballots
  */
 public record ConfirmedSheet(JsonNode fields, @Nullable Urn urn, Count cast) {

@@ -11,10 +11,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a sheet of paper ballots, without its rows.
- *
+ * The state of a sheet, the tellers' record of a vote's paper ballots, without its rows.
  * @param version counts the edits
  * @param waivedBy the officer who decided, or proposed, to count without paper
+ * @param handedOver whether the sheet is ready for a second officer to confirm
+ * @param hands whether it records a show of hands instead of paper ballots
  * @param enteredBy the officer who last edited the sheet or handed it over
  * @param isCorrected whether a row was ever changed or removed
  */
@@ -37,8 +38,7 @@ public record Sheet(
             new Sheet(0, false, null, false, false, SheetTotals.NONE, null, false);
 
     /**
-     * A voter on a sheet, with a canonical choice unless the sheet is an urn.
-     *
+     * A voter on a sheet, with a canonical choice unless the sheet has only totals (an urn).
      * @param enteredBy null until it is stored, and in the rows of earlier versions
      */
     public record Line(UUID voterId, @Nullable String choice, @Nullable UUID enteredBy) {

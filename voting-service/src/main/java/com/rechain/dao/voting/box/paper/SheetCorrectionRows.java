@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL of the rows that officers have changed or removed. Writes need the lock of the box. */
+/**
+ * Stores the old values of rows that officers have changed or removed on a sheet of paper ballots.
+ * Writes need the lock of the ballot box.
+ */
 public final class SheetCorrectionRows {
 
     /** Vitess refuses a result of more than 10,000 rows. */

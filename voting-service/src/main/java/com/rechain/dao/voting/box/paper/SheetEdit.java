@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * The rows of a sheet after an edit, and the rows that the edit has changed or removed. Rows are
- * stored only through an edit, so none is lost without a correction.
+ * An edit of a sheet of paper ballots: the rows afterwards, and the old rows that it changed or
+ * removed. Rows are stored only through an edit, so none is lost without a correction.
  */
 public record SheetEdit(List<Sheet.Line> lines, List<Sheet.Correction> corrections) {
 

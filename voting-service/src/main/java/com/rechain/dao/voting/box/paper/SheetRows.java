@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of sheets and their rows. Writes need the lock of the box. */
+/** The SQL of sheets, the tellers' records of paper ballots. Writes need the lock of the box. */
 public final class SheetRows {
 
     private static final String FIND =

@@ -6,9 +6,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The totals of a sheet, and the previous totals if another officer had entered them.
- *
- * @param urn null for a sheet with a choice for each voter
+ * The totals of anonymous paper ballots, and the previous totals if another officer entered them.
+ * @param urn the totals; null if the tellers entered a choice for each voter instead
  * @param by the officer who last changed the totals
  */
 public record SheetTotals(

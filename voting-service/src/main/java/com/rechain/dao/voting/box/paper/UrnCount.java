@@ -18,9 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides a vote together with its urn, if it has one.
- *
- * @param inUrn the ballots in the urn
+ * Decides a vote together with its urn, if any: the hand-counted totals of anonymous ballots.
+ * @param inUrn the number and weight of the ballots in the urn
  */
 public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
 

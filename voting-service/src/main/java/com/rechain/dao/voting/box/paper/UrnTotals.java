@@ -8,7 +8,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The totals of an urn in the API, in the smallest unit of weight. */
+/** The hand-counted totals of anonymous ballots in the API, in the smallest unit of weight. */
 public record UrnTotals(
         @Schema(description = "One for each option") @NotNull
                 List<@NotNull @Pattern(regexp = DIGITS, message = EXPECTED) String> totals,

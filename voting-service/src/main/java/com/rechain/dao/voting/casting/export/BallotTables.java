@@ -95,7 +95,7 @@ public class BallotTables {
     }
 
     private void write(Box box, boolean withNames, TableWriter table) throws IOException {
-        // Add this column only where it applies, so that other votes' checksums do not change.
+        // Optional columns are omitted where they do not apply, to keep old checksums valid.
         Map<UUID, Long> represented =
                 box.rules().countsRepresented()
                         ? reads.read(connection ->

@@ -92,7 +92,7 @@ public class BallotReads {
                 .map(this::withReceipt);
     }
 
-    /** The current ballots that this proxy holder has cast for any of these givers. */
+    /** The current ballots that this proxy holder has cast for any of these represented members. */
     List<MyBallot> byHolder(Box box, UUID holderId, List<UUID> giverIds) {
         return reads
                 .read(connection ->

@@ -68,8 +68,8 @@ public class BallotStatusReads {
     private record Read(Row row, @Nullable VoterView view) {}
 
     /**
-     * The voter's status. A proxy holder in a non-secret meeting vote also gets the givers'
-     * ballots, which takes one more statement.
+     * The voter's weight and ballot. In a non-secret meeting vote, a proxy holder also gets the
+     * ballots that they cast for others, which takes one more statement.
      */
     public BallotStatus find(Box box, UUID voterId) {
         BallotStatus own = own(box, voterId);
@@ -92,7 +92,8 @@ public class BallotStatusReads {
                     view,
                     read.map(found -> found.row().ballot()).map(ballots::withReceipt).orElse(null));
         }
-        // Fall back to the primary if the vote may have just opened, or to admit an invitee.
+        // The replica has no entry for the voter. That is final unless the vote may have just
+        // opened or the voter may be an invitee; then ask the primary.
         boolean isFinal =
                 read.map(Read::row)
                         .filter(row ->

@@ -84,7 +84,7 @@ final class ArchiveRows {
         static final Revision BEFORE_ALL = new Revision(Ids.BEFORE_ALL, 0);
     }
 
-    /** The hashes of a vote's entries by their positions, below {@code size}. */
+    /** A page of the vote's entries in the public log: position and hash, below {@code size}. */
     static List<Line<Long>> entries(Connection connection, UUID proposalId, long after, long size)
             throws SQLException {
         return Sql.of(ENTRIES)
@@ -96,7 +96,7 @@ final class ArchiveRows {
                                         row.getLong(1), HexFormat.of().formatHex(row.getBytes(2))));
     }
 
-    /** The records by their hashes. */
+    /** A page of the vote's log records, keyed by their hashes. */
     static List<Line<String>> records(Connection connection, UUID proposalId, String after)
             throws SQLException {
         return Sql.of(RECORDS)
@@ -196,7 +196,9 @@ final class ArchiveRows {
                         });
     }
 
-    /** The label of every ballot ever cast, including ballots that were logged without one. */
+    /**
+     * The label (log record that names the voter) of every ballot ever cast, even if not logged.
+     */
     static List<Line<Revision>> labels(Connection connection, UUID proposalId, Revision after)
             throws SQLException {
         return Sql.of(LABELS)

@@ -49,9 +49,7 @@ public final class ArchiveZip {
     private final ZipOutputStream zip;
     private final Writer out;
 
-    /**
-     * @param id of the vote or the meeting
-     */
+    /** {@code id} is the id of the vote or the meeting. */
     ArchiveZip(
             UUID id,
             VoteArchives.Anchor anchor,

@@ -31,7 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
-/** Prepares and writes the archives of certified votes. */
+/** Prepares and writes a vote's archive: the ZIP file with which anyone can verify its result. */
 @ApplicationScoped
 public class VoteArchives {
     private static final int ATTEMPTS = 10;
@@ -56,21 +56,20 @@ public class VoteArchives {
         this.proposals = proposals;
     }
 
-    /** The facts of an archive that are known before its first byte is sent. */
+    /** The data prepared before an archive is sent; {@code vote} and {@code result} are JSON. */
     public record Content(Box box, String vote, String result, Anchor anchor) {}
 
     /**
-     * The checkpoint that an archive's proofs lead to.
-     *
+     * The signed checkpoint of the public log that an archive's proofs lead to.
      * @param since the size of a checkpoint that the caller has seen, or 0
-     * @param fresh a time on the primary's clock; reads this fresh include all of the checkpoint
+     * @param fresh microseconds on the primary's clock; reads this fresh include all of the
+     * checkpoint
      */
     public record Anchor(SignedCheckpoint checkpoint, long since, long fresh) {}
 
     /**
-     * The outcome that an archive proves.
-     *
-     * @param last the record that the checkpoint must cover
+     * The vote to archive, with its outcome and result document.
+     * @param last the vote's last log record, which the checkpoint must cover
      */
     public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
         public UUID proposalId() {

@@ -110,7 +110,7 @@ public class VoteCloser {
         forEachVote(List.of(proposalId), this::certify);
     }
 
-    /** Cancels the votes that have waited too long for their sheets. */
+    /** Cancels the votes that have waited too long for their paper ballots. */
     public void cancelOverdue() {
         endings.forEach(VoteEnding::cancelOverdue);
     }
@@ -191,7 +191,7 @@ public class VoteCloser {
         boolean moved =
                 BoxRows.move(connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
         if (box.rules().chairEnds()) {
-            // Reschedule the election, which is due at the published end, possibly hours from now.
+            // Start decrypting now: it was scheduled for the published end, maybe hours away.
             SecretElectionRows.wake(
                     connection, box.proposalId(), clock.instant().truncatedTo(ChronoUnit.MICROS));
         }

@@ -16,8 +16,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A small vote in one voting system. Each ballot has a weight of ten.
- *
+ * A small sample vote for the API's documentation. Each ballot has a weight of ten.
  * @param rules the rules that differ from the defaults of the system, as JSON
  * @param ballots the voters' choices, as a JSON array
  */

@@ -9,9 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A threshold of the rules, with the numbers of the document: {@code measured × denominator} must
- * be more than, or at least, {@code whole × numerator}.
- *
+ * A step in the explanation of a result: a threshold ("bar") such as the quorum. It is reached if
+ * {@code measured × denominator} is more than, or at least, {@code whole × numerator}.
  * @param base what was measured
  * @param left the first product
  * @param right the second product

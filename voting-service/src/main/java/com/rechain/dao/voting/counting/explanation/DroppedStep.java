@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.stream.StreamSupport;
 
 /**
- * An option that was dropped because it lost against the default option, which stands for "none of
- * the others".
+ * A step in the explanation of a result: an option lost against the default option, which stands
+ * for "none of the others", and was dropped.
  */
 record DroppedStep(int choice, String label, Drop by) implements Step {
 

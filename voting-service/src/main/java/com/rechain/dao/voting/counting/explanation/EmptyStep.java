@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.rechain.dao.tally.outcome.EmptySeats;
 import java.util.List;
 
-/** Seats that stay empty for one reason. */
+/** A step in the explanation of an election: how many seats stay empty for one reason. */
 record EmptyStep(int seats, EmptySeats.Cause reason) implements Step {
 
     static EmptyStep of(EmptySeats empty) {

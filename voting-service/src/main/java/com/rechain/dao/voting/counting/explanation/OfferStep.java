@@ -9,8 +9,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether an option was funded from the budget when its turn came.
- *
+ * A step in the explanation of a budget vote: whether an option was funded when its turn came.
  * @param left the money that was left when its turn came
  * @param tieBreak the rule that put it before others with equal support, if there were any
  */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** An option in a step: its number, from 1, and its label. */
+/** An option named in the explanation of a result: its number, from 1, and its label. */
 record Option(int choice, String label) {
 
     /** The option whose number is in {@code choice}. */

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Two options compared with each other. */
+/** A step in the explanation of a ranked vote: the head-to-head comparison of two options. */
 record PairStep(Side first, Side second) implements Step {
     // With more options there are too many pairs to read; the document still has them all.
     private static final int MAX_OPTIONS = 12;

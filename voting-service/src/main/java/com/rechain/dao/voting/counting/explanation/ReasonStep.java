@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A reason that decided a vote, as one sentence.
- *
+ * A step in the explanation of a result: one reason for the outcome, as a sentence.
  * @param options the options that the sentence names
  */
 record ReasonStep(StepCode code, String text, List<Option> options) implements Step {

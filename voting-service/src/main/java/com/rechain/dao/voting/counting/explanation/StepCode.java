@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.counting.explanation;
 
 /**
- * The meaning of a step. Clients choose a translation by it, so the meaning of a code never
- * changes.
+ * The kinds of steps in the explanation of a result. Clients choose a translation by the code, so
+ * its meaning never changes.
  */
 public enum StepCode {
     TURNOUT,

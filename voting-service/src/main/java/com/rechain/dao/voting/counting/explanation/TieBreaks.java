@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the rule that broke a tie between options with equal weight. */
+/** Finds and describes the rule that broke a tie, for the explanation of a result. */
 final class TieBreaks {
     private TieBreaks() {}
 
@@ -22,7 +22,7 @@ final class TieBreaks {
         return "by " + what + " among those that are level";
     }
 
-    /** The tie-break in a round or an offer of a document; null if there was no tie. */
+    /** The tie-break named in a round or budget step of a result; null if there was no tie. */
     static @Nullable TieBreak in(JsonNode named) {
         return named.has("tieBreak") ? TieBreak.valueOf(named.path("tieBreak").asText()) : null;
     }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL that makes sure that only one instance announces a tally. */
+/** Records each vote's last tally.updated event, so that only one instance sends the next. */
 final class AnnouncementRows {
     private static final String PREPARE =
             "INSERT INTO tally_announcement (proposal_id, announced_at, fingerprint) VALUES ";

@@ -30,9 +30,9 @@ import java.util.stream.Gatherers;
 import org.jboss.logging.Logger;
 
 /**
- * Announces tallies that have changed. Each is announced at most once per interval, over all
- * instances. An instance keeps in memory which tallies it has changed. A slower sweep over all open
- * boxes finds the tallies that a crashed instance did not announce. Hidden tallies are never
+ * Publishes a tally.updated event when a running tally has changed, at most once per interval over
+ * all instances. An instance keeps in memory which tallies it has changed. A slower sweep over all
+ * open votes finds the tallies that a crashed instance did not announce. Hidden tallies are never
  * announced.
  */
 @ApplicationScoped

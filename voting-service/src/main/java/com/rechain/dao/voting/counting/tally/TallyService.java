@@ -94,7 +94,7 @@ public class TallyService {
                 read.version(), Optional.of(answers.forEveryone(box.spaceId(), read.view())));
     }
 
-    /** Reads the tally now, without a cache. It includes every commit up to {@code required}. */
+    /** Reads the tally without a cache, with every commit up to {@code required} (microseconds). */
     public TallyReading read(Box box, long required) {
         return reading(box, reads.read(required, connection -> TallySnapshot.find(connection, box)))
                 .orElseThrow(() -> new IllegalStateException("the box is missing in the database"));

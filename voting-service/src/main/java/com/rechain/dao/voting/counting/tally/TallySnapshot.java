@@ -21,9 +21,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that a running tally is shown from, read over one connection.
- *
+ * The data from which a running tally is computed, read over one connection.
  * @param totals the totals of a secret vote, once they are decrypted
+ * @param count the hand-counted totals of anonymous ballots (the urn), if any
  */
 record TallySnapshot(
         BoxStatus row,

@@ -18,9 +18,7 @@ record TallyUpdated(
     // Scores do not depend on the electorate.
     private static final Eligible NO_ELECTORATE = new Eligible(BigInteger.ZERO, 0);
 
-    /**
-     * @param choice the option, counted from 1
-     */
+    /** The score of the option with number {@code choice}, counted from 1. */
     record Score(int choice, String score) {}
 
     static TallyUpdated of(Box box, Tally tally, List<Integer> withdrawn, Instant asOf) {

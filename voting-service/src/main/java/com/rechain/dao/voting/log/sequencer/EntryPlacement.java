@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives entries their positions in the log, each entry once and without gaps. */
+/** Gives entries their positions in the public log, each entry once and without gaps. */
 final class EntryPlacement {
     private EntryPlacement() {}
 

@@ -14,9 +14,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the log's origin (its name in checkpoints), so that one origin never signs two roots for
- * the same size. If the database has lost entries, the log continues under a new origin, whose key
- * is published beside the earlier ones.
+ * Manages the public log's origin (its name in signed checkpoints), so that one origin never signs
+ * two Merkle roots for the same size. If the database has lost entries, the log continues under a
+ * new origin, whose key is published beside the earlier ones.
  */
 final class Origins {
     private static final Logger LOG = Logger.getLogger(Origins.class);
@@ -29,9 +29,7 @@ final class Origins {
     private @Nullable String originWithPublishedKeys;
     private boolean beginning;
 
-    /**
-     * @param onNewOrigin runs when the first checkpoint of an origin is published
-     */
+    /** {@code onNewOrigin} runs when the first checkpoint of an origin is published. */
     Origins(String publicUrl, LogSigner signer, Runnable onNewOrigin) {
         // A key name must not contain a URL scheme, spaces or plus signs.
         site = publicUrl.replaceAll("^\\w+://|/+$|[\\s+]", "");

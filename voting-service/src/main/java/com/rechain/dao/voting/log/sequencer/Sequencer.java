@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves queued entries into the log, and signs it. The lease only avoids duplicate work: each
- * statement commits separately and fails if another sequencer came first, so a sequencer may crash
- * anywhere, and two may run at once. Not thread-safe.
+ * Moves queued entries into the public log, and signs a checkpoint. The lease only avoids duplicate
+ * work: each statement commits separately and fails if another sequencer came first, so a sequencer
+ * may crash anywhere, and two may run at once. Not thread-safe.
  */
 public final class Sequencer {
     private static final int MAX_ROWS = 1_000;
@@ -41,9 +41,7 @@ public final class Sequencer {
     private boolean hasFormat;
     private boolean hasSeenOwnKey;
 
-    /**
-     * @param shards a multiple of the number of the schema's shards
-     */
+    /** {@code shards} must be a multiple of the number of database shards. */
     Sequencer(Origins origins, LogSigner signer, int shards) {
         this.origins = origins;
         this.signer = signer;

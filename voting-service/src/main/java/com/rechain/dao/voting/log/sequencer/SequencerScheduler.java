@@ -28,15 +28,16 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * Runs this instance's sequencer when entries are queued. It has its own timer, because while
- * ballots arrive it must run more often than Quarkus' scheduler allows.
+ * Runs this instance's {@link Sequencer}, which appends queued entries to the public log. It has
+ * its own timer, because while ballots arrive it must run more often than Quarkus' scheduler
+ * allows.
  */
 @ApplicationScoped
 public class SequencerScheduler {
     private static final Logger LOG = Logger.getLogger(SequencerScheduler.class);
     private static final long PAUSE_MILLIS = 400;
 
-    /** The kind of tag under which ballots are announced. */
+    /** The kind of cache tag that is announced when a vote gets new ballots. */
     private static final String VOTE_TAG = "vote";
 
     /** How often an idle sequencer runs anyway, to check the checkpoint and its key. */

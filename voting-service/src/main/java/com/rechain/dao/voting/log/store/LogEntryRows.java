@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** The SQL of the log's entries. A row never changes. */
+/** The SQL of the public log's entries. A row never changes; lane 0 keeps all in one shard. */
 public final class LogEntryRows {
     private static final String ADD =
             "INSERT INTO log_entry (lane, position, proposal_id, record_hash) VALUES ";

@@ -6,12 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of the log.
- *
- * @param tree the tree of the signed entries; a copy that the reader may extend
- * @param signed null until the log has an origin: at the first start, and after a restore
- * @param witnessed the last checkpoint of this origin that witnesses have cosigned
- * @param leader the sequencer whose lease has not ended
+ * The current state of the public log.
+ * @param tree the Merkle tree of the signed entries; a copy that the reader may extend
+ * @param signed the latest checkpoint; null at the first start, and after a restore
+ * @param witnessed the last checkpoint that witnesses (other parties' servers) have cosigned
+ * @param leader the sequencer (the instance that appends entries) with an unexpired lease
  */
 public record LogHead(
         MerkleTree tree,

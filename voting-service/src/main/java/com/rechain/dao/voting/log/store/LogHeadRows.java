@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of the single row that holds the log's state and the sequencer's lease. */
+/** The SQL of the single row with the public log's state and the lease for appending to it. */
 public final class LogHeadRows {
     // Leases use only the database's clock, and last two seconds.
     private static final String FIND =
@@ -63,7 +63,9 @@ public final class LogHeadRows {
                 == 1;
     }
 
-    /** Ends the origin of {@code last}; returns false if the head has moved on. */
+    /**
+     * Clears the checkpoint, so that the log restarts under a new name; false if it has changed.
+     */
     public static boolean endOrigin(Connection connection, SignedCheckpoint last)
             throws SQLException {
         return Sql.of(END_ORIGIN).with(last.note().toString()).update(connection) == 1;

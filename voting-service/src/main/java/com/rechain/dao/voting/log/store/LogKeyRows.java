@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The SQL of the published keys. A key is never removed, so that old signatures can be checked. */
+/** Stores the public log's verification keys. None is removed, so old signatures stay checkable. */
 public final class LogKeyRows {
     private static final String ADD =
             "INSERT IGNORE INTO log_key (lane, verifier_key, from_size, since) VALUES (0, ?, ?, UTC_TIMESTAMP(6))";

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The SQL of the hashes in tiles above level 0. */
+/** Stores inner hashes of the public log's Merkle tree, which are served in blocks (tiles). */
 public final class LogNodeRows {
     // IGNORE, because each sequencer computes the same hash from the same entries.
     private static final String ADD =

@@ -14,9 +14,9 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Orders log records across votes and meetings. A single database logs records in commit order.
- * With shards that holds only within each shard, so a record must wait until the earlier one has
- * its position.
+ * Keeps records of votes and meetings in order in the public log. A single database logs records in
+ * commit order. With shards that holds only within each shard, so a record must wait until the
+ * earlier one has its position.
  */
 @ApplicationScoped
 public class LogPlacement {

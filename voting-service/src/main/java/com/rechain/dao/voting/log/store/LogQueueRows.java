@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL of the entries that wait for their position in the log. */
+/** The SQL of the queue in which entries wait for their position in the public log. */
 public final class LogQueueRows {
     private static final int ID_LENGTH = 16;
     private static final int HASH_LENGTH = 32;
@@ -28,7 +28,7 @@ public final class LogQueueRows {
 
     private LogQueueRows() {}
 
-    /** The entries of one transaction. */
+    /** The entries of one transaction. {@code lane} keeps the row in their proposal's shard. */
     public record Queued(int lane, UUID id, Instant queuedAt, List<LogEntry> entries) {}
 
     /** Queues entries in the transaction of {@code connection}. All must be in one shard. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL of the records of a vote. */
+/** Stores the texts (records) of a vote's steps, whose hashes go into the public log. */
 public final class LogRecordRows {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ADD =

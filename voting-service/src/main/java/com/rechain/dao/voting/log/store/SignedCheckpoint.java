@@ -4,7 +4,7 @@ import com.rechain.dao.tally.note.Checkpoint;
 import com.rechain.dao.tally.note.SignedNote;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint, and the note in which it is published. */
+/** A checkpoint (size and root hash of the public log), and the signed text that publishes it. */
 public record SignedCheckpoint(Checkpoint checkpoint, SignedNote note) {
     public static SignedCheckpoint of(SignedNote note) {
         return new SignedCheckpoint(

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Requests cosignatures from one witness. Not thread-safe. */
+/** Asks one witness, another party's server, to cosign the public log. Not thread-safe. */
 final class WitnessClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_ANSWER = 16_384;

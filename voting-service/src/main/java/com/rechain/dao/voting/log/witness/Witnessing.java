@@ -22,8 +22,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the cosignatures of the configured witnesses for the newest checkpoint. Votes and
- * checkpoints never wait for this. Every instance runs it; sending a checkpoint twice is harmless.
+ * Asks the configured witnesses (other parties' servers) to cosign the public log's newest
+ * checkpoint. Votes and checkpoints never wait for this. Every instance runs it; sending a
+ * checkpoint twice is harmless.
  */
 @Startup
 @ApplicationScoped

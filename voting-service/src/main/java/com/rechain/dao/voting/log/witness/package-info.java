@@ -1,4 +1,4 @@
-/** Has checkpoints cosigned by witnesses, as C2SP tlog-witness describes it. */
+/** Has other parties' servers cosign the public log's checkpoints, following C2SP tlog-witness. */
 @NullMarked
 package com.rechain.dao.voting.log.witness;
 

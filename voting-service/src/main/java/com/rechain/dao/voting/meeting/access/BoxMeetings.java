@@ -8,7 +8,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Maps votes to their meetings, so that the platform can limit a meeting's link to its votes. */
+/** Maps votes to their meetings, so that a mailed link to a meeting works only for its votes. */
 @ApplicationScoped
 class BoxMeetings implements MeetingVotes {
     private final Boxes boxes;

@@ -19,9 +19,9 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
- * Finds a meeting and checks the current caller's role in it; throws a problem if it is missing. An
- * officer must still be a member. A caller who uses a link from a mail or a letter never counts as
- * an officer.
+ * Finds a meeting and checks the current caller's role in it; throws a problem if either is
+ * missing. An officer (chair, secretary or teller) must still be a member. A caller who uses a link
+ * from a mail or a letter never counts as an officer.
  */
 @ApplicationScoped
 public class FloorAccess {

@@ -1,4 +1,4 @@
-/** Decides who may see a meeting's floor, and who may act on it. */
+/** Decides who may see a meeting's live state (its floor), and who may act in the meeting. */
 @NullMarked
 package com.rechain.dao.voting.meeting.access;
 

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Makes the box of a vote that was just published, and freezes its electorate at once. If that
- * fails, the scheduler retries.
+ * Opens a meeting's vote at once: creates its ballot box and freezes its electorate. If that fails,
+ * the scheduler retries.
  */
 @ApplicationScoped
 class BoxOpener {

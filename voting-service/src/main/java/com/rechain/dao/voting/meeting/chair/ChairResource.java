@@ -50,7 +50,7 @@ public class ChairResource {
         this.reads = reads;
     }
 
-    /** The subject that phones and the projector show. */
+    /** The agenda item or amendment that the members' phones and the projector should show. */
     public record CallItemRequest(
             @Schema(description = "An item or an amendment; null for none", nullable = true)
                     @Nullable UUID subjectId) {}

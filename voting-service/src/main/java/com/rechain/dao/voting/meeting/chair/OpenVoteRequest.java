@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The vote that the chair opens. */
+/** The request by which a meeting's chair opens the vote on an agenda item or amendment. */
 public record OpenVoteRequest(
         @Schema(description = "An item, or an admitted amendment") @NotNull UUID subjectId,
         @Schema(description = "The hash of the text that the chair sees; required for a first vote")

@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Lets a postal meeting repeat a secret vote on paper, if it had too few online ballots to decrypt.
+ * Checks that a postal meeting may repeat a secret vote on paper. That is allowed if the vote had
+ * too few online ballots to decrypt.
  */
 @ApplicationScoped
 class PostalRepeatCheck {

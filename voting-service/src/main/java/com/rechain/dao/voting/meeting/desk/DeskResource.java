@@ -27,7 +27,9 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP routes by which officers keep the journal of a meeting. */
+/**
+ * The HTTP routes of a meeting's check-in desk: officers record arrivals, departures and proxies.
+ */
 @Path("/api/v1/meetings/{id}/floor")
 @Tag(name = "meetings")
 @Authenticated

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the views of a journal for the check-in desk and for a single member. */
+/** Builds the views of a meeting's attendance, for the check-in desk and for a single member. */
 @ApplicationScoped
 class DeskViews {
     /** Limits the response size in large meetings. Older actions are in the journal view. */

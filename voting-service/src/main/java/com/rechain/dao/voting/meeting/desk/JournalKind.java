@@ -1,6 +1,8 @@
 package com.rechain.dao.voting.meeting.desk;
 
-/** The kinds of journal lines in the API. */
+/**
+ * The kinds of lines in a meeting's attendance log: check-in, check-out, start or end of a proxy.
+ */
 public enum JournalKind {
     IN,
     OUT,

@@ -6,7 +6,9 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A line that an officer enters, or the entry that an officer undoes. */
+/**
+ * A request to add a check-in, check-out or proxy to a meeting's attendance log, or to undo one.
+ */
 public record JournalRequest(
         @Schema(description = "Required without undoes") @Nullable JournalKind kind,
         @Schema(description = "Required without undoes") @Nullable UUID memberId,

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the journal of a meeting under its lock. Each method returns the meeting with the new
- * entries.
+ * Records check-ins, check-outs and proxies in a meeting's attendance log (its journal), under the
+ * meeting's lock. Each method returns the meeting with the new entries.
  */
 @ApplicationScoped
 class JournalService {

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The journal of a meeting, in the order of entry. */
+/** A meeting's log of check-ins, check-outs and proxies in the API, in the order of entry. */
 @Schema(name = "FloorJournal")
 public record JournalView(List<Line> lines) {
     static JournalView of(DeskState desk) {

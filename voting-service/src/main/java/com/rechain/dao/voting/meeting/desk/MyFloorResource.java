@@ -24,7 +24,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** The caller's own presence and proxies at a meeting. The meeting's link may use these routes. */
+/**
+ * The HTTP routes by which members check in to a meeting, leave it, and give a proxy. A caller with
+ * only the meeting's mailed link may use them too.
+ */
 @Path("/api/v1/meetings/{id}/floor/me")
 @Tag(name = "meetings")
 @Authenticated

@@ -6,7 +6,11 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A member's own presence and proxies. */
+/**
+ * A member's own presence and proxies at a meeting.
+ * @param journal the number of entries in the attendance log when this was read
+ * @param mark the member's bucket, an index into the meeting's change counters ({@code marks})
+ */
 @Schema(name = "MyFloor")
 public record MyFloorView(
         boolean present,

@@ -4,7 +4,7 @@ package com.rechain.dao.voting.meeting.floor;
 public enum FloorPhase {
     PENDING,
     ACTIVE,
-    /** The vote has ended, and waits for the tellers' sheet. */
+    /** The vote has ended, and waits for the tellers to enter the paper ballots. */
     PAPER,
     TALLYING,
     CLOSED,

@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Reads the state of a meeting from the primary: a live meeting cannot tolerate replica lag. */
+/** Reads the live state (floor) of a meeting from the primary, because it cannot tolerate lag. */
 @ApplicationScoped
 public class FloorReads {
     private static final Duration NEAR_END = Duration.ofMinutes(5);

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Shows the state of a meeting over HTTP. */
+/** Serves a meeting's live state (its floor): the current item, the votes and the attendance. */
 @Path("/api/v1/meetings/{id}/floor")
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)

@@ -7,7 +7,11 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a meeting. It is the same for all readers, and never has a running tally. */
+/**
+ * The live state of a meeting. It is the same for all readers, and never has a running tally.
+ * @param journal the number of entries in the attendance log
+ * @param marks change counters, one per bucket of members, so that only affected clients reload
+ */
 @Schema(name = "Floor")
 public record FloorView(
         UUID meetingId,

@@ -11,9 +11,7 @@ public record LeftOut(
         @Schema(description = "They are excluded themselves") long excluded,
         @Schema(description = "Their proxy holder is excluded") long represented) {
 
-    /**
-     * @param holders from each giver of a proxy to its holder
-     */
+    /** {@code holders} maps each represented member to their proxy holder. */
     static LeftOut of(Collection<UUID> excluded, Set<UUID> present, Map<UUID, UUID> holders) {
         Set<UUID> barred = Set.copyOf(excluded);
         return new LeftOut(

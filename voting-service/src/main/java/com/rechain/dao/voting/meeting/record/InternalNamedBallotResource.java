@@ -22,8 +22,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the ballots cast in members' names to notification-service, for the mail at the end of a
- * meeting.
+ * Reports to notification-service how each member's ballots in a meeting were cast (in person, on
+ * paper or by proxy), for the mail at the meeting's end.
  */
 @Path("/internal/v1/meetings/{id}/ballots")
 @InternalOnly

@@ -52,7 +52,7 @@ class MeetingArchives {
         this.reads = reads;
     }
 
-    /** The facts of an archive that are known before its first byte is sent. */
+    /** The data prepared before an archive is sent; {@code decided} has the votes with a result. */
     public record Content(
             FloorState floor,
             Map<UUID, VoteArchives.Content> decided,

@@ -27,8 +27,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Finishes the minutes: proposal-service freezes the notes, and the log then commits to them and to
- * the journal.
+ * Finishes a meeting's minutes: proposal-service freezes the notes, and then the hashes of the
+ * notes and of the attendance log go into the public log ("sealing").
  */
 @ApplicationScoped
 class MinutesLifecycle {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL that finds the ballots cast in the names of members. */
+/** Finds the ballots that count for given members: cast by them, on paper or by a proxy holder. */
 final class NamedBallotRows {
 
     private static final String OWN =

@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes all rows of a deleted rehearsal and of its votes. The entries of the public log stay:
- * they have only an id and a salted hash.
+ * Deletes all rows of a deleted rehearsal (a practice meeting) and of its votes. The entries of the
+ * public log stay: they have only an id and a salted hash.
  */
 @ApplicationScoped
 class RehearsalEventHandler implements EventHandler {

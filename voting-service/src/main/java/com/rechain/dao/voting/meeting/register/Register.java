@@ -21,7 +21,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The members and invitees of a space, by their ids. */
+/**
+ * A space's members and invitees with their weights, from which a meeting's attendance is computed.
+ */
 record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale) {
     /** The current attendance. It counts people if every item gives each member one vote. */
     FloorAttendance attendance(FloorState floor) {

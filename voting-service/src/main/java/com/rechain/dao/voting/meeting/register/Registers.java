@@ -24,8 +24,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the member registers of spaces with meetings. They are refreshed in the background, so
- * that a stream does not wait for user-service.
+ * Caches the member lists (registers) of spaces with meetings, for attendance and membership
+ * checks. They are refreshed in the background, so that live updates do not wait for user-service.
  */
 @ApplicationScoped
 public class Registers {

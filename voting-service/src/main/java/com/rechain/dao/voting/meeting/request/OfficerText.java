@@ -4,7 +4,10 @@ import com.rechain.dao.platform.text.TextRule;
 import com.rechain.dao.platform.text.WrittenText;
 import org.jspecify.annotations.Nullable;
 
-/** Checks a reason or an addendum as proposal-service does, before the log gets it. */
+/**
+ * Validates a text from a meeting's officer (a reason for canceling, an addendum to the minutes) by
+ * the same rules as proposal-service, before it goes into the public log.
+ */
 public final class OfficerText {
 
     public static final int MAX_LENGTH = 5_000;

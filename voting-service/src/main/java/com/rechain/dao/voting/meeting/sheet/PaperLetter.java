@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** One member's rows on the sheets of a postal meeting. Secret votes are left out. */
+/** The choices from one member's paper letter in a postal meeting. Secret votes are left out. */
 public record PaperLetter(UUID memberId, List<LetterChoice> choices) {
 
     /** A vote in which the member is eligible. */

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The choices in a member's letter. Votes that it omits are left unchanged. */
+/** The choices that an officer enters from a member's paper letter. Omitted votes are unchanged. */
 public record PaperLetterRequest(
         @NotNull @Size(max = 200) List<@NotNull @Valid LetterChoiceRequest> choices) {
 

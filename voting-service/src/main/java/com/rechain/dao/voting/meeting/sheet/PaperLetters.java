@@ -29,7 +29,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Enters a member's letter on the sheets of all votes of a postal meeting. */
+/**
+ * Enters a member's paper letter in a postal meeting: one row on each vote's sheet, which is the
+ * tellers' record of paper ballots.
+ */
 @ApplicationScoped
 class PaperLetters {
 
@@ -107,7 +110,10 @@ class PaperLetters {
         return SheetRefusals.of(errors).or(() -> storeAll(changed, officer));
     }
 
-    /** Whether the row changes; adds an error if it may not. An unchanged row keeps a hand-over. */
+    /**
+     * Whether the row changes; adds an error if it may not. Unchanged rows are not written, because
+     * any edit would void the sheet's hand-over to a second officer.
+     */
     private boolean isChange(Box box, Change change, String field, List<FieldError> errors) {
         Sheet.Line line = change.line();
         Optional<PaperLetter.LetterChoice> stored = choice(box, line.voterId());

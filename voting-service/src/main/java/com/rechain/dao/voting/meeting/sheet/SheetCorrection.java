@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A row of a sheet as it was before an officer changed or removed it. */
+/** A paper ballot as it was entered before an officer changed or removed it. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record SheetCorrection(
         UUID voterId,

@@ -23,9 +23,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stored sheet, with the data that it is checked against.
- *
+ * A stored sheet (the tellers' record of paper ballots), with the data to check it against.
  * @param confirmedBy null until the sheet is confirmed
+ * @param tooFewOnline whether a secret vote has too few online ballots to be decrypted
  */
 record SheetFacts(
         BoxStatus status,

@@ -9,7 +9,10 @@ import com.rechain.dao.voting.box.paper.Sheet;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks changes to a sheet. Each {@code unless} method returns an error, or empty if allowed. */
+/**
+ * Checks whether a sheet of paper ballots may be edited, handed over or waived. Each {@code unless}
+ * method returns an error, or empty if the step is allowed.
+ */
 final class SheetRefusals {
 
     private SheetRefusals() {}
@@ -44,8 +47,8 @@ final class SheetRefusals {
     }
 
     /**
-     * Urn totals are public, so comparing them with a repeated vote would reveal the online
-     * ballots.
+     * Refuses paper if the online ballots cannot be decrypted. The paper totals are public, so
+     * comparing them with a repeated vote would reveal the online ballots.
      */
     static Optional<Problem> unlessDecryptable(boolean tooFewOnline) {
         return when(

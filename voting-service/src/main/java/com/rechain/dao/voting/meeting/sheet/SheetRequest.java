@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The new content of a sheet. */
+/** The new content of a sheet, the tellers' record of a vote's paper ballots. */
 public record SheetRequest(
         @Schema(description = "The version that you have edited") @NotNull Integer version,
         @Schema(description = "Replaces all rows. Without it they stay")

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jboss.logging.Logger;
 
-/** Reads sheets, and stores their edits. */
+/** Reads and edits sheets, the tellers' records of paper ballots. */
 @ApplicationScoped
 class SheetService {
 

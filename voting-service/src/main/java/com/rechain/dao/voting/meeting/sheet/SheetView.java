@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The sheet of a vote, as officers see it. */
+/** A vote's sheet, the tellers' record of paper ballots, as a meeting's officers see it. */
 @Schema(name = "Sheet")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record SheetView(

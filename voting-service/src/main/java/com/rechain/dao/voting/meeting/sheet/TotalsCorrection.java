@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The totals of a sheet as they were before another officer changed them. */
+/** The totals of anonymous paper ballots as they were before another officer changed them. */
 public record TotalsCorrection(UrnTotals urn, UUID enteredBy, UUID changedBy) {
 
     /**

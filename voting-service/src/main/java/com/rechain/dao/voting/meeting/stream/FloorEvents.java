@@ -28,9 +28,9 @@ class FloorEvents {
     }
 
     /**
-     * A snapshot of a meeting with its counts.
-     *
+     * A snapshot of a meeting with its turnout and attendance.
      * @param id a hash of the content, ignoring the server time
+     * @param number increases with each snapshot in this process
      */
     record Reading(FloorProgress progress, FloorView view, String id, long number) {}
 

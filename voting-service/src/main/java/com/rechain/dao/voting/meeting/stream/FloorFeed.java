@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the events of one meeting to its viewers on this instance. One thread calls {@link
- * #follow}; any thread may call the other methods.
+ * Sends one meeting's live state to its viewers on this instance, as server-sent events. One thread
+ * calls {@link #follow}; any thread may call the other methods.
  */
 final class FloorFeed {
     private static final Duration MIN_READ_INTERVAL = Duration.ofMillis(50);

@@ -3,8 +3,9 @@ package com.rechain.dao.voting.meeting.stream;
 import java.time.Duration;
 
 /**
- * Throttles the events of a watched meeting. A change of its state is sent at once; updates of
- * counts are at least one pause apart. Times come from {@link System#nanoTime}.
+ * Throttles a meeting's live updates. A change of its state is sent at once; updates of turnout and
+ * attendance ("counts") are at least one pause apart. Without changes, they are sent at the refresh
+ * interval. Times come from {@link System#nanoTime}.
  */
 final class FloorPace {
     /** The polling interval while change notifications may be missed. */

@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * Runs the feeds of watched meetings. Each has two virtual threads: one sends events, and the other
- * rechecks the viewers' access, so that an event never waits for user-service.
+ * Runs a feed of live updates for each meeting with viewers. Each has two virtual threads: one
+ * sends events, and the other rechecks the viewers' access, so that an event never waits for
+ * user-service.
  */
 @ApplicationScoped
 class LiveFloors {

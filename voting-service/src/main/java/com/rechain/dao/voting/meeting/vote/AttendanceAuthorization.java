@@ -31,8 +31,8 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes the ballots of a meeting: the sender must be signed in, not excluded and, in a live
- * meeting, checked in. An absence is confirmed on the primary before a ballot is refused.
+ * Authorizes and stores the ballots of a meeting: the sender must be signed in, not excluded and,
+ * in a live meeting, checked in. An absence is confirmed on the primary before a ballot is refused.
  */
 @ApplicationScoped
 @ForKind(MeetingKind.class)

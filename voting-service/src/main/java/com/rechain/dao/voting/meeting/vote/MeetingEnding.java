@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Ends the votes of meetings: waits for their paper sheet, and logs the attendance. */
+/** Ends a meeting's vote: waits for its paper ballots, if any, and logs who attended. */
 @ApplicationScoped
 @ForKind(MeetingKind.class)
 public class MeetingEnding implements VoteEnding {

@@ -52,9 +52,7 @@ final class MeetingTerms implements MemberTerms {
                 .map(MeetingVote::proposalId);
     }
 
-    /**
-     * Only in postal meetings: a live meeting's desk cannot count split or per-topic delegations.
-     */
+    /** Standing delegations count only by post: check-in cannot handle split or per-topic ones. */
     @Override
     public boolean takesStandingDelegations() {
         return part.form() == MeetingForm.POSTAL && box.rules().mostOwners() == 0;

@@ -13,8 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 
 /**
- * Lets a proxy holder cast a giver's ballot only if the frozen electorate gives them all of that
- * ballot's weight. Flows never change, so the check needs no lock.
+ * Lets a proxy holder cast another member's ballot only if the frozen electorate gives them all of
+ * that member's weight. Frozen delegations never change, so the check needs no lock.
  */
 @ApplicationScoped
 class ProxyCheck {

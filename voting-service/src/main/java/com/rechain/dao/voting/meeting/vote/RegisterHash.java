@@ -28,9 +28,7 @@ final class RegisterHash {
     private final UnaryOperator<String> keyedHash;
     private final List<String> lines = new ArrayList<>();
 
-    /**
-     * @param accepted the invitations accepted since the meeting's notice
-     */
+    /** {@code accepted} has the invitations accepted since the meeting was announced. */
     RegisterHash(UUID meetingId, List<Acceptance> accepted, UnaryOperator<String> keyedHash) {
         this.meetingId = meetingId;
         this.keyedHash = keyedHash;

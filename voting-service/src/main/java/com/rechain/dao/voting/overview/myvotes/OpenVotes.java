@@ -25,8 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the open votes in which a person has no ballot. As a side effect, admits the person to
- * votes that count an invitation which they have accepted.
+ * Reads the open votes in which a person has no ballot. If the person has just accepted an
+ * invitation, it also adds them to the electorates of votes that include invitees.
  */
 @Startup
 @ApplicationScoped

@@ -41,7 +41,7 @@ class VoteOverviews {
     }
 
     /**
-     * @param isForAPage whether to leave out the decided votes that the start page does not show
+     * Builds the overview. With {@code isForAPage}, only the latest few ended votes are included.
      */
     VoteOverview of(UUID userId, boolean isForAPage) {
         Optional<List<JoinedSpace>> spaces = members.spacesOf(userId);

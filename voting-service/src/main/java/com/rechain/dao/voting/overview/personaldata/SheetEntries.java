@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Exports the paper rows entered in a person's name, including those that never became ballots. */
+/**
+ * Exports the paper ballots that tellers entered in a person's name, even if they did not count.
+ */
 @ApplicationScoped
 class SheetEntries implements PersonalData {
 
@@ -28,7 +30,7 @@ class SheetEntries implements PersonalData {
     /** A row that an officer has since changed or removed. */
     record CorrectedEntry(UUID proposalId, @JsonRawValue @Nullable String choice, UUID enteredBy) {}
 
-    /** A row of a sheet. In an urn it has no choice. */
+    /** A paper ballot. It has no choice if the tellers entered only totals. */
     record SheetEntry(UUID proposalId, @JsonRawValue @Nullable String choice) {}
 
     @Override

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.UUID;
 
-/** Exports the trustee groups that a person belongs or belonged to. */
+/** Exports the groups of trustees (key holders for secret votes) that a person is or was in. */
 @ApplicationScoped
 class Trusteeships implements PersonalData {
     private static final String OF_PERSON =

@@ -9,8 +9,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The response entity of a stream that is within the limits. The headers are sent when it begins.
- * It releases its slot when the response ends for any reason, even if it never began.
+ * The response entity of a server-sent event stream that passed {@link StreamLimits}. The headers
+ * are sent when it begins. It releases its slot when the response ends for any reason, even if it
+ * never began.
  */
 public final class AdmittedStream {
     private final StreamTopic topic;
@@ -21,10 +22,7 @@ public final class AdmittedStream {
     private final Runnable releaseSlot;
     private final AtomicBoolean over = new AtomicBoolean();
 
-    /**
-     * @param first the newest event of the topic
-     * @param releaseSlot releases the stream's slot in {@link StreamLimits}
-     */
+    /** {@code first} is the topic's newest event, which is sent when the stream begins. */
     AdmittedStream(
             StreamTopic topic,
             HttpServerResponse response,

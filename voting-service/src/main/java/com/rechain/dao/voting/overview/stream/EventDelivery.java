@@ -17,10 +17,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Delivers events to the viewers who may still see a vote, by the rules of {@code /tally}. In a
- * private space each viewer is checked: their access token may have expired, their session may have
- * ended, or they may have left the space. If so, their stream ends, and their next request gets the
- * error.
+ * Delivers tally events to the viewers who may still see a vote. In a private space each viewer is
+ * checked: their access token may have expired, their session may have ended, or they may have left
+ * the space. If so, their stream ends, and their next request gets the error.
  */
 @ApplicationScoped
 public class EventDelivery {

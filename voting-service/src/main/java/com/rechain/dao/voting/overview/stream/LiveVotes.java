@@ -27,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps the votes that are watched on this instance up to date. However many streams there are, one
- * thread looks for work, and two read tallies.
+ * Sends live tallies to the streams that are open on this instance. However many streams there are,
+ * one thread looks for changed votes, and two read tallies.
  */
 @ApplicationScoped
 public class LiveVotes {

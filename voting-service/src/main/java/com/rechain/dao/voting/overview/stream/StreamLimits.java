@@ -26,7 +26,7 @@ final class StreamLimits {
         record Network(String address) implements Holder {}
 
         /**
-         * @param address the caller's IP address; all invalid addresses share one limit
+         * The account, or else the network of the IP address. Invalid addresses share one limit.
          */
         static Holder of(Optional<Caller> caller, String address) {
             return caller.<Holder>map(known -> new Account(known.userId().toString()))

@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Opens streams within the limits of {@link StreamConfig}. */
+/** Opens server-sent event streams within the limits of {@link StreamConfig}. */
 @ApplicationScoped
 public class StreamOpener {
     private static final String FORWARDED_FOR = "X-Forwarded-For";
@@ -50,8 +50,8 @@ public class StreamOpener {
     }
 
     /**
-     * @param first the newest event of the topic
-     * @param lastEventId the id of the last event that the client has; empty if it has none
+     * Responds with a stream that begins with {@code first}, the topic's newest event. {@code
+     * lastEventId} names the last event that the client has, or is empty.
      */
     public Response respond(
             StreamTopic topic,

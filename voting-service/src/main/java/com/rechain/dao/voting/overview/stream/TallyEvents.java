@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Reads tallies from the database and encodes them as events. */
+/** Reads running tallies and encodes them as server-sent events, with a cache for each vote. */
 @ApplicationScoped
 public class TallyEvents {
     private static final int MAX_RUNNING = 2_000;
@@ -61,7 +61,7 @@ public class TallyEvents {
     StreamEvent read(Box box, long required) {
         long completeSince = announcements.lease().completeSince();
         if (completeSince == Long.MAX_VALUE) {
-            // Change notifications may be missed, so cached or replica data cannot be trusted.
+            // MAX_VALUE means that change notifications may be missed, so read from the primary.
             return event(tallies.read(box, required));
         }
         long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.UUID;
 
-/** A box with its status and the size of its electorate. */
+/** A vote in a list of proposals, with its status and the size of its electorate. */
 record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     private static final Set<SystemName> WITH_A_COUNTER_PER_OPTION =
             Set.of(SystemName.BASIC, SystemName.OPTIMISTIC, SystemName.SINGLE_CHOICE);

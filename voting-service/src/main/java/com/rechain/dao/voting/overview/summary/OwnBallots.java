@@ -20,7 +20,9 @@ import java.util.function.Predicate;
  */
 @ApplicationScoped
 class OwnBallots {
-    /** The cache's limit. One answer takes about 20 bytes, and each caller counts as ten more. */
+    /**
+     * The cache's size in entries of about 20 bytes: one per caller and vote, plus ten per caller.
+     */
     private static final int MAX_ANSWERS = 500_000;
 
     private static final int MAX_OF_A_CALLER = 500;

@@ -62,8 +62,8 @@ public class SharedSummaries {
 
     /**
      * A summary for a reader without a ballot.
-     *
      * @param asOf the time up to which it includes all ballots, in microseconds
+     * @param steadyUntil the time until which only an announced change can outdate it
      */
     record Summarized(Box box, VoteSummary summary, long asOf, Instant steadyUntil) {}
 

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Gives non-secret ("open") ballots priority over proof checks. If one was stored, a checker thread
- * pauses for three times the duration of its last check. So a few such ballots cost the checkers
- * little, and many still leave them a quarter of their time.
+ * Gives non-secret ("open") ballots priority over the proof checks of secret ballots. If a
+ * non-secret ballot was stored, a checker thread pauses for three times the duration of its last
+ * check. So a few such ballots cost the checkers little, and many still leave them a quarter of
+ * their time.
  */
 final class CheckerPace {
     private static final int PAUSE_PER_WORK = 3;

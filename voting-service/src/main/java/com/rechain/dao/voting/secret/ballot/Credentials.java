@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Finds the election of a vote, and a voter's credential in it. */
+/**
+ * Finds a secret vote's cryptographic parameters (its "election"), and the credential with which a
+ * voter signs their encrypted ballot.
+ */
 @ApplicationScoped
 class Credentials {
     /** Cached, because an election never changes and its precomputed table is slow to build. */

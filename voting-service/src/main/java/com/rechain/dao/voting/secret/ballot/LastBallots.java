@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
-/** Keeps a box from closing while this instance checks ballots that arrived before the end. */
+/** Keeps a secret vote from closing while this instance still checks ballots that came in time. */
 @ApplicationScoped
 class LastBallots {
     private static final Logger LOG = Logger.getLogger(LastBallots.class);

@@ -19,8 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * The thread pool that checks proofs. It has few threads, a short backlog and one slot per voter,
- * so a flood of ballots or invalid proofs leaves the other processors to non-secret votes.
+ * The thread pool that checks the proofs of encrypted ballots. It has few threads, a short backlog
+ * and one slot per voter, so a flood of ballots or invalid proofs leaves the other processors to
+ * non-secret votes.
  */
 @ApplicationScoped
 class ProofPool {
@@ -50,7 +51,7 @@ class ProofPool {
     /**
      * Reserves a slot; returns false if none is free. Release it with {@link #release}. Never
      * blocks.
-     *
+     * @param answers the number of encrypted answers in the ballot, which measures its cost
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */
     boolean tryReserve(UUID voterId, int answers, boolean isLastChance) {

@@ -4,7 +4,7 @@ import com.rechain.dao.voting.box.Box;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Lists the trustees who held the key of a vote, for other packages. */
+/** Lists the trustees: the members who each held a part of a secret vote's decryption key. */
 @ApplicationScoped
 public class KeyHolders {
     private final SecretVotes votes;

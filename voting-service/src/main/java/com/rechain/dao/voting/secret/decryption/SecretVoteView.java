@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The key holders and the progress of a secret vote. */
+/** The progress of a secret vote, and the trustees who must "open" (decrypt) its result. */
 @Schema(name = "SecretVote")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record SecretVoteView(

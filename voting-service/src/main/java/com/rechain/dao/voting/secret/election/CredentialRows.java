@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL of public credentials. */
+/** Stores the public credentials: the keys that verify the signatures of secret ballots. */
 public final class CredentialRows {
     private static final String ADD =
             "INSERT INTO secret_credential (proposal_id, voter_id, credential) VALUES ";

@@ -7,7 +7,10 @@ import com.rechain.dao.tally.secret.group.Scalars;
 import java.math.BigInteger;
 import java.util.UUID;
 
-/** The server's secrets for one vote: its part of the key, and the source of the credentials. */
+/**
+ * The server's secrets for one secret vote: its part of the decryption key, and the seed ({@code
+ * ofCredentials}) from which the voters' signing keys are derived.
+ */
 public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
 
     static ElectionKeys random() {

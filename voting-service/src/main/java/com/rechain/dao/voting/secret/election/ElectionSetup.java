@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes the election of a secret vote: fresh keys, and a credential for each voter. */
+/**
+ * Creates the cryptographic setup ("election") of a secret vote: fresh keys, and a credential
+ * (signing key) for each voter.
+ */
 @ApplicationScoped
 public class ElectionSetup implements SecretVoteSetup {
     private static final int OPEN_WITHIN_DAYS = 14;

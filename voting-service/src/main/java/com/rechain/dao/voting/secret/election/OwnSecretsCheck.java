@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the secrets of the log and of secret votes. A short one could be guessed from /log/keys.
+ * Checks in production that the secrets for the public log and for secret votes are set and long
+ * enough. A short one could be guessed from the public keys at /log/keys.
  */
 @ApplicationScoped
 class OwnSecretsCheck implements ProductionCheck {

@@ -22,7 +22,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes the public data of a closed secret vote, {@code election.bel}, from its rows. */
+/**
+ * Adds up the encrypted ballots of a closed secret vote, and writes its public data in the format
+ * of the Belenios voting system ({@code election.bel}).
+ */
 public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
     /** A validated ballot is compact JSON, with its credential within this many characters. */
     private static final int HEAD = 256;

@@ -8,9 +8,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election of a secret vote as it is stored, without its keys.
- *
- * @param groupId the trustees; null if the server alone holds the key
+ * The cryptographic state of a secret vote as it is stored, without its private keys.
+ * @param election the public parameters, as JSON of the Belenios voting system
+ * @param groupId the group of trustees; null if the server alone holds the key
  * @param openWithinDays how long after the end the totals can be decrypted
  * @param tally the encrypted totals; null until they are added up
  * @param totals null until they are decrypted

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The SQL of elections and their partial decryptions. */
+/** The SQL of secret votes' cryptographic state ("elections") and their partial decryptions. */
 public final class SecretElectionRows {
     private static final String ADD =
             """
@@ -123,6 +123,7 @@ public final class SecretElectionRows {
         return Sql.of(RELEASE).with(next, proposalId, until).update(connection);
     }
 
+    /** Makes the vote's next step due now; returns 0 if the vote is already finished. */
     public static int wake(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
         return Sql.of(WAKE).with(now, proposalId).update(connection);

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** Sends reminders to trustees. Each method returns an error if it is refused. */
+/** Reminds trustees (key holders of secret votes). Each method returns an error if refused. */
 @ApplicationScoped
 public class TrusteeReminders {
     private static final Duration MIN_INTERVAL = Duration.ofMinutes(10);

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The SQL of trustees and their groups. */
+/** The SQL of trustees, the members who each hold a part of the key of a space's secret votes. */
 public final class TrusteeRows {
     private static final String GROUP =
             "SELECT id, state, threshold, named_by, named_at FROM trustee_group WHERE space_id = ? AND ";

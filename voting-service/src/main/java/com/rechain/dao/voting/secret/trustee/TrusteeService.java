@@ -20,8 +20,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Appoints and dismisses trustees, and runs their key ceremony. Each method returns an error if it
- * is refused.
+ * Appoints and dismisses trustees (key holders of secret votes), and runs the ceremony in which
+ * they generate their key. Each method returns an error if it is refused.
  */
 @ApplicationScoped
 class TrusteeService {

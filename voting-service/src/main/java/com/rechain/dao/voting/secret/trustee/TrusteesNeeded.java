@@ -17,7 +17,7 @@ public record TrusteesNeeded(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID proposalId) {
     public static final String TYPE = "trustees.needed.v1";
 
-    /** The task of the trustees. */
+    /** The trustees must begin or continue their key ceremony, or open (decrypt) a result. */
     public enum Task {
         BEGIN,
         CONTINUE,

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The trustees of a space. */
+/** The trustees of a space: the members who each hold a part of the key of its secret votes. */
 @Schema(name = "Trustees")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record TrusteesView(

@@ -34,8 +34,9 @@ import java.util.concurrent.ExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authorizes the ballots of token votes. The signature alone identifies the voter, and its revision
- * makes a retry safe. An idempotency key is ignored: it is not signed, so others could use it up.
+ * Authorizes and stores the ballots of token votes. The wallet's signature alone identifies the
+ * voter, and the signed revision number makes a retry safe. An idempotency key is ignored: it is
+ * not signed, so others could use it up.
  */
 @ApplicationScoped
 @ForKind(TokenKind.class)

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Checks the signature of a ballot: first against the voter's key, then against the voter's
- * contract wallet. Both can sign either type of ballot.
+ * Checks a wallet's signature of a ballot: first against the voter's key, then against the voter's
+ * contract wallet. Every supported form of the typed data (EIP-712) is tried.
  */
 @Startup
 @ApplicationScoped

@@ -21,7 +21,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
-/** Builds the typed data of ballots from their vote's PUBLISHED record, as the verifier does. */
+/**
+ * Builds the EIP-712 typed data that a wallet signs for a ballot. Like the verifier, it takes the
+ * proposal's content from the vote's PUBLISHED record in the public log.
+ */
 @ApplicationScoped
 public class TypedBallots {
     private static final int MAX_VOTES = 10_000;

@@ -15,8 +15,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The delegates in a range of ids, with the sums of their flows. The range begins after an id, and
- * ends where it would have more delegates than may be kept in memory.
+ * Sums the weight delegated to the delegates in one range of ids, for a token vote's electorate.
+ * The range begins after an id, and ends where it would have more delegates than may be kept in
+ * memory. A flow is one token holder's delegated weight.
  */
 final class DelegateRange {
     /** The order of an electorate. {@link UUID#compareTo} differs: it compares signed numbers. */

@@ -1,10 +1,9 @@
 package com.rechain.dao.gateway.content.cache.metric;
 
 /**
- * The state of the micro-cache, for operators.
- *
- * @param purges the number of purges since the start
- * @param receivesPurges whether the gateway is subscribed to purges
+ * The state of the gateway's response cache, for operators.
+ * @param purges the number of invalidations since the start
+ * @param receivesPurges whether the gateway is subscribed to the services' invalidations
  */
 public record CacheStatistics(
         long entries, long bytes, long purges, boolean receivesPurges, Reads reads) {

@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the purges and remembers the last one of each tag. A response stores the number of purges
- * when it was requested, and is outdated if one of its tags was purged later. So a purge also
- * outdates responses that are still being fetched, and does not have to search the cache.
- * Thread-safe.
+ * Records purges (cache invalidations by tag): numbers them and remembers each tag's last one. A
+ * response stores the number of purges when it was requested, and is outdated if one of its tags
+ * was purged later. So a purge also covers responses that are still being fetched, and does not
+ * have to search the cache. Thread-safe.
  */
 public final class PurgeHistory {
     private static final int MAX_TAGS = 50_000;
@@ -26,7 +26,7 @@ public final class PurgeHistory {
         return count;
     }
 
-    /** Whether purges are received. If not, only the lifetime limits how old a response can be. */
+    /** Whether purge messages are arriving. If not, cached responses only expire by age. */
     public boolean areReceived() {
         return received;
     }

@@ -5,8 +5,8 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 
 /**
- * Applies the purges that the services publish. After a reconnect it purges everything, because it
- * may have missed some.
+ * Applies the purges (cache invalidations) that the services publish through Redis. After a
+ * reconnect it purges everything, because it may have missed some.
  */
 public final class PurgeListener implements Subscriber {
     /** The channel for purges. A message is a list of tags with commas between them. */

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the invalidations that the gateway has received, and the leases that guarantee that it has
- * missed none.
+ * Decides whether cached page data is current. Tracks the invalidations that the gateway has
+ * received, and the leases that guarantee that it has missed none.
  */
 public final class Changes {
     /** The services whose responses are cached. */
@@ -68,7 +68,7 @@ public final class Changes {
         return lease(Service.USER).isSettled() && members.isCurrent();
     }
 
-    /** Whether a response requested at {@code askedAt} reflects all changes to its tags. */
+    /** Whether a response requested at the given time reflects all changes to its tags. */
     boolean isCurrent(Service service, long askedAt, List<String> tags) {
         long completeSince = lease(service).completeSince();
         return completeSince != Long.MAX_VALUE

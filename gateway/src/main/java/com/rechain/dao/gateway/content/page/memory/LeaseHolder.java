@@ -10,9 +10,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps the gateway's cache leases valid with the protocol that service instances use: sends
- * heartbeats and acknowledges membership changes. Also receives the services' invalidations. Used
- * on one event loop only.
+ * Keeps the gateway's cache leases valid; a lease proves that no invalidation was missed. Like a
+ * service instance, it sends heartbeats through Redis and acknowledges membership changes. Also
+ * receives the services' invalidations. Used on one event loop only.
  */
 public final class LeaseHolder implements Subscriber {
     private static final String FLUSH = "cache:";

@@ -14,9 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the responses that services mark as cacheable, and serves each only to the readers that
- * its {@link PartMark} allows. Shared by all event loops; never blocks.
- *
+ * Caches the service responses that pages are built from, and serves each only to the users that
+ * its caching rules ({@link PartMark}) allow. Shared by all event loops; never blocks.
  * @param <T> the cached form of a response
  */
 public final class PartMemory<T> {
@@ -37,7 +36,7 @@ public final class PartMemory<T> {
     /** Which service a response came from, when it was requested, and its caching rules. */
     public record Source(Service service, long askedAt, PartMark mark) {}
 
-    /** A cache key; {@code userId} is null for a response that several readers share. */
+    /** A cache key: the URL, and the user; {@code userId} is null for a shared response. */
     private record Key(@Nullable UUID userId, String address) {}
 
     private record Kept<T>(T value, Source source, List<String> tags) {}

@@ -6,8 +6,7 @@ import com.rechain.dao.platform.brand.Rgb;
 /**
  * The shades of the brand colour for one theme. The hue stays, and the lightness changes just
  * enough to keep all text readable.
- *
- * @param primary for links, lines and marks
+ * @param primary for links, lines and highlights
  * @param strong the primary colour on hover
  * @param onPrimary for text on {@code primary} and {@code strong}
  * @param soft for backgrounds behind text

@@ -52,7 +52,7 @@ final class TextFile {
         if (file.length < 2) {
             return UTF_8;
         }
-        // Without a mark, every other byte of the first letters is 0 in UTF-16.
+        // Without a byte-order mark, a zero byte in the first letter indicates UTF-16.
         if (isMark(file[0], 0xFF, file[1], 0xFE) || (file[0] != 0 && file[1] == 0)) {
             return UTF_16LE;
         }

@@ -77,7 +77,7 @@ public final class HttpClients {
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setReadIdleTimeout((int) readIdle)
                 .setMaxHeaderSize(64 * 1024)
-                // Each chunk is a write to the caller.
+                // Large chunks mean fewer writes to the caller.
                 .setMaxChunkSize(64 * 1024)
                 .setDecoderInitialBufferSize(512)
                 .setTcpNoDelay(true);

@@ -15,7 +15,7 @@ public final class AcceptedCodings {
 
     private AcceptedCodings() {}
 
-    /** The variant that {@code field} allows; -1 if it forbids an uncompressed response. */
+    /** The accepted codings as bits (gzip 1, Brotli 2); -1 if uncompressed is forbidden. */
     public static int variant(@Nullable String field) {
         if (field == null || field.isEmpty()) {
             return 0;

@@ -5,7 +5,7 @@ import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
 import java.util.Map;
 
-/** Checks the documents of Word, Excel and PowerPoint 97 to 2003. */
+/** Detects Word, Excel and PowerPoint 97 to 2003 files; refuses macros and passwords. */
 public final class BinaryOfficeFile {
     private static final int SHEET_RECORD = 0x0085;
     private static final int PASSWORD_RECORD = 0x002f;

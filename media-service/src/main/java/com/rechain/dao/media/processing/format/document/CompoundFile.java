@@ -32,6 +32,7 @@ final class CompoundFile {
 
     CompoundFile(ByteBuffer content) {
         file = content.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+        // The numeric offsets in this class are header and entry fields; see [MS-CFB] 2.2 and 2.6.
         sector = file.getShort(30) == 12 ? 4096 : 512;
         tables = tables();
         directory = chain(file.getInt(48));

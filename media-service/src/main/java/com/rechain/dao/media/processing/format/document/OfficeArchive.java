@@ -22,7 +22,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Checks documents that are ZIP archives: Office Open XML and OpenDocument. */
+/** Detects Office Open XML and OpenDocument files; refuses macros and ZIP bombs. */
 public final class OfficeArchive {
     /** The maximum unpacked size of all parts. A 10 MB sheet unpacks to about 100 MB. */
     public static final long MAX_UNPACKED = 200 << 20;
@@ -33,7 +33,7 @@ public final class OfficeArchive {
     private static final int SIGNATURE = 0x504b0304;
     private static final String MAIN = ".main+xml";
 
-    /** OpenDocument lists its libraries in script-lc.xml and script-lb.xml, even empty ones. */
+    /** Matches parts with macros. OpenDocument's script-l*.xml also list empty libraries. */
     private static final Pattern MACRO_NAME =
             Pattern.compile(
                     "(.*/)?(vbaproject\\.bin|basic/(?!(.*/)?script-l[bc]\\.xml$).+|scripts/.+)"

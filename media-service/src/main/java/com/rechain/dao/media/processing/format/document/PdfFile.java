@@ -29,10 +29,7 @@ public final class PdfFile {
                     "Crypt",
                     "F");
 
-    /**
-     * This limit is far above the size of any document's structure. Pages and pictures are not
-     * unpacked.
-     */
+    /** Far above any real PDF's object streams. Pages and pictures are not unpacked. */
     private static final int MAX_UNPACKED = 64 << 20;
 
     private static final int DICTIONARY_LENGTH = 2048;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Walks through the segments of a JPEG, up to the end of the picture. */
+/** Reads a JPEG's size, orientation and colour profile, and checks that it is complete. */
 final class JpegFile {
     private static final int START_OF_IMAGE = 0xd8;
     private static final int END_OF_IMAGE = 0xd9;
@@ -102,11 +102,11 @@ final class JpegFile {
         if (content.remaining() < 6 || width != 0) {
             throw new BadFileException(Flaw.DAMAGED);
         }
-        // Baseline, extended and progressive. The others are lossless, hierarchical or arithmetic.
+        // Accepts 8-bit baseline, extended and progressive JPEGs; the other kinds are rare.
         boolean isCommon = marker <= 0xc2 && content.get(0) == 8;
         height = content.getShort(1) & 0xffff;
         width = content.getShort(3) & 0xffff;
-        // A height of 0 would come only after the first scan.
+        // A height of 0 means that it follows the first scan, which we do not support.
         if (!isCommon || height == 0) {
             throw new BadFileException(Flaw.NOT_SUPPORTED);
         }

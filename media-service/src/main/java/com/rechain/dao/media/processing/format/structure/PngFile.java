@@ -4,7 +4,7 @@ import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through the chunks of a PNG, up to its end. */
+/** Reads a PNG's size and orientation, and checks that it is complete. */
 final class PngFile {
     private static final int SIGNATURE_LENGTH = 8;
     private static final int CHECKSUM_LENGTH = 4;

@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through the chunks of a WebP. Its numbers are little-endian. */
+/** Reads a WebP's size, orientation and colour profile, and checks that it is complete. */
 final class WebpFile {
     private static final int CONTAINER_LENGTH = 12;
     private static final int LOSSY = 0x20385056; // "VP8 "
@@ -89,7 +89,7 @@ final class WebpFile {
         }
     }
 
-    /** The canvas and the picture each have a size. The larger one counts. */
+    /** Keeps the larger size, because the canvas and the picture each state one. */
     private void grow(int width, int height) {
         if (width == 0 || height == 0) {
             throw new BadFileException(Flaw.DAMAGED);

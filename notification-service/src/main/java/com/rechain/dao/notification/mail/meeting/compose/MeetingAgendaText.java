@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the agenda of a notice: all titles, and then the wording, candidates and documents of each
- * item.
+ * Builds the agenda section of a meeting's invitation mail: all titles, and then the text,
+ * candidates and documents of each item.
  */
 record MeetingAgendaText(MeetingMailText mail) {
     private static final List<String> SIDES = List.of("For", "Against", "Abstain");

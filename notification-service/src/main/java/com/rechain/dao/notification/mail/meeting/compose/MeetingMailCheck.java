@@ -40,8 +40,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
- * Decides who gets a mail about a meeting. The mail must still be true, and its reader must still
- * be a member or an invitee.
+ * Decides who still gets a queued mail about a meeting. The mail must not be outdated, and its
+ * recipient must still be a member or an invitee.
  */
 @ApplicationScoped
 class MeetingMailCheck {
@@ -104,7 +104,7 @@ class MeetingMailCheck {
         return readers;
     }
 
-    /** A live meeting may run past its planned end. */
+    /** Only a postal meeting ends by the clock; a live one may run past its planned end. */
     private boolean isOver(Meeting meeting) {
         MeetingDetails details = meeting.details();
         return meeting.state() != MeetingState.NOTICED

@@ -33,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the mails about meetings, each with its reader's link to the whole meeting. */
+/** Composes the mails about meetings, each with the recipient's personal link to the meeting. */
 @ApplicationScoped
 class MeetingMailComposer implements BatchComposer {
     private final MeetingMailCheck check;

@@ -83,8 +83,8 @@ public record MeetingMailText(
     }
 
     /**
-     * The latest step of this kind before the mail was queued. Falls back to the first one, because
-     * clocks may differ.
+     * The meeting's latest history step of this kind before the mail was queued. Falls back to the
+     * first one, because the services' clocks may differ.
      */
     private Optional<MeetingStep> step(StepKind kind, MeetingMail mail) {
         return facts.meeting().steps().reversed().stream()

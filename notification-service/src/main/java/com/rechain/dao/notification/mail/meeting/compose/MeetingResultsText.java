@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Describes the result of each vote of a meeting, with the ballots cast in the reader's name. */
+/** Builds the sections of a meeting's results mail: each vote's result and the reader's ballots. */
 record MeetingResultsText(MeetingMailText mail) {
 
     List<Item> sections() {

@@ -7,8 +7,8 @@ import java.util.UUID;
 
 /**
  * The recent changes of memberships, including at least those of the last {@link #COVERED}.
- *
- * @param ageMillis how long before the response they were read
+ * Processes poll them from user-service to invalidate their caches.
+ * @param ageMillis how old the list was when user-service sent it
  */
 public record ChangedMembers(long ageMillis, List<Change> changes) {
     /** A caller whose last response is older than this may have missed a change. */

@@ -12,7 +12,7 @@ import java.time.Clock;
 /** Records which events have been applied, in the same transactions that apply them. */
 @ApplicationScoped
 public class Inbox {
-    // IGNORE can only hide a duplicate key, because nothing else can go wrong with this row.
+    // INSERT IGNORE is safe here: a duplicate key is the only possible error.
     private static final String INSERT =
             "INSERT IGNORE INTO inbox (aggregate_id, consumer, event_id, seen_at) VALUES (?, ?, ?, ?)";
 

@@ -19,8 +19,8 @@ import org.jboss.logging.Logger;
 /**
  * Starts the scheduler once the database is reachable and has its tables. Until then it is halted
  * ({@code quarkus.scheduler.start-mode}), because it would start before the migration and every
- * task would fail. While the instance is {@linkplain Activity quiet}, the scheduler is paused most
- * of the time.
+ * task would fail. While the instance is unused ({@linkplain Activity quiet}), the scheduler is
+ * paused most of the time.
  */
 @ApplicationScoped
 public class ScheduledWork {
@@ -62,7 +62,7 @@ public class ScheduledWork {
             beginIfPossible();
             return;
         }
-        // The scheduler checks once a second, so each resumed period is a little longer.
+        // While quiet, resume for just over a second per period; the scheduler checks every second.
         boolean shouldPause =
                 activity.isQuiet()
                         && ticks++ % (Activity.QUIET_SECONDS * TICKS_A_SECOND) > TICKS_A_SECOND;

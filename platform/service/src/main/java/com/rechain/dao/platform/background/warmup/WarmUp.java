@@ -126,6 +126,7 @@ public class WarmUp implements HealthCheck {
         }
     }
 
+    /** The configured paths, with each {@code {cache-name}} expanded to its hot keys. */
     private List<String> paths() {
         List<String> paths = new ArrayList<>();
         for (String path : config.paths().orElse(List.of())) {

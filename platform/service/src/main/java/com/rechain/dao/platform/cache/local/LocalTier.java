@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tier in the memory of this process, limited by size. It contains an entry only while none of
+ * The in-memory tier of a two-tier cache, limited by size. It contains an entry only while none of
  * its tags has a newer invalidation. So a read only compares the version with what the reader has
  * seen.
  */

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/** Finds the keys with a tag, among those that have an entry in this process. */
+/** Maps each cache tag to the keys of the in-memory entries that have it. */
 final class TagIndex<K> {
     private final Map<String, Set<K>> keys = new ConcurrentHashMap<>();
 

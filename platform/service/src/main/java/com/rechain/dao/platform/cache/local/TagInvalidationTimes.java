@@ -7,9 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time at which each tag was last invalidated, as far as this process knows. It has all
+ * The time at which each cache tag was last invalidated, as far as this process knows. It has all
  * invalidations of the last minute, which is longer than any load takes. It has older ones only if
- * they were received, or read from Redis, since the last gap in the messages.
+ * they were received, or read from Redis, since the process last missed messages. Times
+ * ("versions") are in microseconds on the primary's clock.
  */
 public final class TagInvalidationTimes {
     private static final Duration LONGEST_LOAD = Duration.ofMinutes(1);

@@ -4,11 +4,10 @@ import com.rechain.dao.platform.lease.InvalidationMessage;
 import java.util.Optional;
 
 /**
- * An invalidation with everything that Redis needs to apply and publish it.
- *
- * @param stampKey the Redis key that stores the tag's last invalidation
+ * A cache invalidation with everything that Redis needs to apply and publish it.
+ * @param stampKey the Redis key that stores the time of the tag's last invalidation
  * @param channel the channel to the other instances of this service
- * @param edgeChannel the channel to the edge, if responses cached there carry this tag
+ * @param edgeChannel the channel to the gateways, if responses cached there carry this tag
  */
 public record InvalidationCommand(
         InvalidationMessage what, String stampKey, String channel, Optional<String> edgeChannel) {

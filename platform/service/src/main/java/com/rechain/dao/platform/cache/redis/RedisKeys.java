@@ -6,8 +6,9 @@ package com.rechain.dao.platform.cache.redis;
  */
 public record RedisKeys(String service) {
     /**
-     * The keys of an entry, of the last invalidation of its first tag, and of the lease of the
-     * instance that loads it.
+     * The Redis keys for one cache entry.
+     * @param stamp holds the time when the entry's first tag was last invalidated
+     * @param lease exists while an instance loads the entry
      */
     public record Entry(String value, String stamp, String lease) {}
 

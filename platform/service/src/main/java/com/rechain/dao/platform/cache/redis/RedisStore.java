@@ -16,8 +16,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The tier in Redis, which all instances share. The service works without it: if Redis fails, a
- * read counts as a miss, and an invalidation is sent again later.
+ * The shared tier of the caches, in Redis. A "stamp" is the time of a tag's last invalidation. The
+ * service works without Redis: a failed read counts as a miss, and a failed invalidation is sent
+ * again later.
  */
 @ApplicationScoped
 public class RedisStore {
@@ -95,9 +96,8 @@ public class RedisStore {
     }
 
     /**
-     * Finds an entry that is newer than {@code required} and than the stamp (last invalidation) of
-     * its first tag; {@code unknown} is stored if Redis has no stamp. On a miss, tries to take the
-     * lease for loading.
+     * Finds an entry that is newer than {@code required} and than the stamp of its first tag. If
+     * Redis has no stamp, stores the given default. On a miss, tries to take the lease for loading.
      */
     public Found find(RedisKeys.Entry at, long required, long unknown) {
         Response found =

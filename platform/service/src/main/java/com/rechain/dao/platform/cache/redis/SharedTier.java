@@ -23,8 +23,8 @@ import java.util.function.LongFunction;
 public final class SharedTier<K, V> {
     private static final long LONGEST_WAIT_NANOS = Duration.ofMillis(250).toNanos();
     private static final long RETRY_EVERY_NANOS = Duration.ofMillis(4).toNanos();
-    // If Redis has no stamp for a tag, it may have evicted it, so an invalidation this long ago is
-    // assumed. Redis does not evict what was written more recently.
+    // Redis may have evicted a tag's last invalidation time (its stamp). Then we assume one this
+    // long ago, because Redis does not evict more recent writes.
     private static final Duration KEPT_AT_LEAST = Duration.ofSeconds(5);
 
     private final CacheSpec<K, V> spec;

@@ -11,8 +11,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends ready responses in the smallest encoding that the caller accepts, or answers 304 if the
- * caller's copy is current (RFC 9110, 13.1.2).
+ * Sends pre-serialised responses in the smallest encoding that the caller accepts, or answers 304
+ * if the caller's copy is current (RFC 9110, 13.1.2).
  */
 @ApplicationScoped
 public class ConditionalResponses {
@@ -29,8 +29,7 @@ public class ConditionalResponses {
     }
 
     /**
-     * {@code answer} for everyone. Shared caches may keep it for a moment, or until one of {@code
-     * tags} is purged.
+     * A public response. Shared caches may keep it briefly, or until one of {@code tags} is purged.
      */
     public Response.ResponseBuilder shared(
             PreparedResponse answer, @Nullable String ifNoneMatch, Collection<String> tags) {
@@ -43,17 +42,14 @@ public class ConditionalResponses {
                 .header(CACHE_TAG, String.join(",", tags));
     }
 
-    /**
-     * {@code answer} for this caller only. It is not compressed, because its size could reveal
-     * secrets in it.
-     */
+    /** A private response. It is not compressed, because its size could reveal secrets. */
     public Response.ResponseBuilder personal(
             PreparedResponse answer, @Nullable String ifNoneMatch) {
         return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
     }
 
-    /** {@code answer} for this caller only; no cache may store it. */
+    /** A private response that no cache may store. */
     public Response.ResponseBuilder uncached(
             PreparedResponse answer, @Nullable String ifNoneMatch) {
         return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)

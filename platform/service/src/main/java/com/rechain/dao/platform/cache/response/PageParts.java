@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Allows the gateway to cache the current response as a part of pages. Call it only for a response
- * that comes from caches, with the tags that invalidate those. It does nothing unless the gateway
- * has requested a part.
+ * Sets the header that allows the gateway to cache the current response, as one part of a web app
+ * page. Call it only for a response that comes from caches, with the tags that invalidate those. It
+ * does nothing unless the gateway has requested a part.
  */
 @ApplicationScoped
 public class PageParts {

@@ -10,7 +10,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.UUID;
 
-/** Creates caches of ready responses, and the responses in them. */
+/** Creates caches of pre-serialised responses, and the responses in them. */
 @ApplicationScoped
 public class ResponseCacheFactory {
     private final CacheRegistry caches;

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Loads the values of several keys at once. */
 @FunctionalInterface
 public interface BatchLoader<K, V> {
-    /** The values that exist. They must include every commit up to {@code required}. */
+    /** The values that exist. They must include every commit up to the given time. */
     Versioned<Map<K, V>> load(List<K> keys, long required);
 
     /** This loader as a loader of single keys. */

@@ -170,7 +170,8 @@ public record CacheSpec<K, V>(
         }
 
         /**
-         * Keeps values ten minutes longer under the lease. Every change must then invalidate them.
+         * Keeps values ten minutes longer while the instance has missed no invalidation. Every
+         * change must then invalidate them.
          */
         public Builder<K, V> keptUnderLease() {
             keptUnderLease = true;

@@ -10,8 +10,8 @@ public interface Loader<K, V> {
     long NOT_TO_BE_KEPT = 0;
 
     /**
-     * The current value, or empty if there is none. It must include every commit up to {@code
-     * required} (microseconds on the primary's clock).
+     * The current value, or empty if there is none. It must include every commit up to the given
+     * time on the primary's clock.
      */
     Versioned<Optional<V>> load(K key, long required);
 }

@@ -6,9 +6,8 @@ import jakarta.validation.constraints.Size;
 import java.util.List;
 
 /**
- * A request to check which of the given files are in use.
- *
- * @param keys the hashes of their keys, at most 500
+ * media-service's question which uploaded files a service still uses.
+ * @param keys the hashes of the files' keys, at most 500
  */
 public record FileUseRequest(
         @NotNull @Size(max = 500)

@@ -7,9 +7,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The requested files that are in use.
- *
- * @param used the hashes of their keys
+ * The answer to a {@link FileUseRequest}: the uploaded files that are still in use.
+ * @param used the hashes of the files' keys
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record FileUseView(List<String> used) {

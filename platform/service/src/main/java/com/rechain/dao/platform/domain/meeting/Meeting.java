@@ -45,7 +45,7 @@ public record Meeting(
         return Objects.requireNonNullElse(item.number(), Integer.toString(items.indexOf(item) + 1));
     }
 
-    /** The notice as it was after the step with this index. */
+    /** The notice (the meeting's invitation) as it was after the step with this index. */
     public MeetingNotice noticeAfter(int index) {
         return steps.stream()
                 .skip(index + 1L)

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A replacement text for an item. Its vote has that title and body, and is for or against. */
+/** A proposed new text for an agenda item of a meeting. It gets its own yes/no vote. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingAmendment(
         UUID id,
@@ -35,7 +35,7 @@ public record MeetingAmendment(
         OUTDATED,
         WITHDRAWN;
 
-        /** Whether it waits for its mover or for the chair. */
+        /** Whether it is undecided and needs an action by its proposer or the chair. */
         public boolean waits() {
             return this == PROPOSED || this == ADMITTED || this == OUTDATED;
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A change of the notice after it was sent. */
+/** A change of a meeting's notice (its invitation and agenda) after it was sent. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingCorrection(
         List<CorrectedPart> parts,
@@ -22,7 +22,7 @@ public record MeetingCorrection(
         PLACE,
         /** The covering text, or the convener. */
         MESSAGE,
-        /** The quorum, paper or the limit of proxies. */
+        /** The quorum, whether paper ballots are allowed, or the limit of proxies. */
         RULES,
         AGENDA
     }

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The payload of every event about a meeting. Consumers ask proposal-service for the rest. All
- * events of a rehearsal have the type {@link #CHANGED}, and no step.
- *
- * @param step {@code CORRECTED} or {@code ADDENDUM} if the members must be notified of such a step
+ * events of a rehearsal (a trial meeting) have the type {@link #CHANGED}, and no step.
+ * @param step {@code CORRECTED} (the notice changed) or {@code ADDENDUM} (a text was added to the
+ * minutes) if members must be notified of that; otherwise null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingEvent(
@@ -28,6 +28,6 @@ public record MeetingEvent(
     public static final String CANCELED = "meeting.canceled.v1";
     public static final String FINISHED = "meeting.finished.v1";
 
-    /** Any other change after the notice. */
+    /** Any other change after the notice (the invitation) was sent. */
     public static final String CHANGED = "meeting.changed.v1";
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A point of the agenda: a motion, an election or a heading. */
+/** An item on a meeting's agenda: a motion, an election or a heading. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingItem(
         UUID id,

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The facts of a notice that the public log records. */
+/** The facts of a meeting's notice (invitation and agenda) that the public log records. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingNotice(
         String title,

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** How an item or an amendment is voted on. */
+/** The voting rules of a meeting's agenda item or amendment. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingRules(
         @Schema(examples = "basic") String system,

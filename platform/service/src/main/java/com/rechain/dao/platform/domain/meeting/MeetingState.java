@@ -4,7 +4,7 @@ package com.rechain.dao.platform.domain.meeting;
 public enum MeetingState {
     /** Only admins see it. */
     DRAFT,
-    /** The notice is sent. The meeting lies ahead, or is under way. */
+    /** The invitation (notice) has been sent. The meeting lies ahead, or is under way. */
     NOTICED,
     /** Officers can still write notes, and enter votes that were held on paper. */
     ENDED,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The part of an item that amendments can change. */
+/** The wording of a meeting's agenda item: the part that amendments can change. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingText(
         String title,

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** One vote on an item or an amendment. It is a published proposal of its own. */
+/** One vote on a meeting's agenda item or amendment. It is a proposal of its own. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingVote(
         UUID proposalId,

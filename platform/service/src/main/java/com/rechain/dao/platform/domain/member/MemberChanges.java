@@ -16,7 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Announces changes of memberships, and invalidates this instance's cached ones. */
+/** Notifies all instances of changed memberships, and invalidates this instance's cache. */
 @Startup
 @ApplicationScoped
 public class MemberChanges implements AnnouncementListener {
@@ -56,6 +56,7 @@ public class MemberChanges implements AnnouncementListener {
         long leasesEnd = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();
         List<String> lines = MemberWatch.announcements(accountIds);
         if (!announcements.announce(Audience.PLATFORM, lines).join() && revokes) {
+            // Unconfirmed: wait until every instance's cache lease has expired.
             new CompletableFuture<Boolean>()
                     .completeOnTimeout(true, leasesEnd - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .join();

@@ -75,7 +75,7 @@ public class Memberships {
                 && cache.known(userId).flatMap(spaces -> member(spaces, spaceId)).isPresent();
     }
 
-    /** Only memberships come from the cache. For a non-member, user-service decides. */
+    /** The cached membership; empty for non-members, for whom user-service is asked. */
     private Optional<Membership> cached(UUID spaceId, UUID userId) {
         Optional<Membership> member =
                 changes.isCacheUsable()

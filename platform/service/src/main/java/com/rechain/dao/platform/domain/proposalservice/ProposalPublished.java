@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The part of proposal.published.v1 that a ballot box needs. */
+/** The fields of the event proposal.published.v1 that voting-service needs for a vote. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProposalPublished(
         UUID proposalId,

@@ -62,7 +62,10 @@ public interface ProposalServiceApi {
     VotesResponse running(
             @QueryParam("after") @Nullable UUID after, @QueryParam("limit") int limit);
 
-    /** The proposals of a space that name amounts of weight and still need an electorate. */
+    /**
+     * The proposals of a space whose rules state an amount of weight, and whose voter list is not
+     * frozen yet.
+     */
     @GET
     @Path("/v1/votes/waiting-with-amounts")
     ProposalNumbers waitingWithAmounts(@QueryParam("spaceId") UUID spaceId);

@@ -43,9 +43,8 @@ public record PublishingFacts(
 
     /**
      * A change that user-service would refuse.
-     *
      * @param index its position among the changes of settings, counted from 0
-     * @param why the reason, for people
+     * @param why the reason, in words for the author
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record RefusedChange(int index, String why) {}

@@ -54,7 +54,12 @@ public record SpaceSettings(long version, String sha256, Content settings) {
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record SignOffs(int count, SpaceRole role) {}
 
-    /** How long the actions of a proposal wait, and who may veto them. */
+    /**
+     * How long the actions of an accepted proposal wait, and who may veto them.
+     * @param challengeSeconds the period for objections after the decision
+     * @param minDelaySeconds the least further wait before the actions are carried out
+     * @param graceSeconds how long after that they can still be carried out
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Timelock(
             long challengeSeconds,

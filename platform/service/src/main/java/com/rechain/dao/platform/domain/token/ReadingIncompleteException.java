@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.domain.token;
 
-/** user-service has not read all token holders yet, so the caller must retry later. */
+/** user-service has not read all ERC-20 token balances for a vote yet; retry later. */
 public class ReadingIncompleteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.domain.token;
 
-/** The balances of a reading do not add up to the token's supply. */
+/** The ERC-20 balances read for a vote do not add up to the token's total supply. */
 public class SupplyMismatchException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

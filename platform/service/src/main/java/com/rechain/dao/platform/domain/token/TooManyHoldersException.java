@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.domain.token;
 
-/** A reading has more holders and delegates than one vote can list. */
+/** An ERC-20 token has more holders and delegates than one vote can list. */
 public class TooManyHoldersException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

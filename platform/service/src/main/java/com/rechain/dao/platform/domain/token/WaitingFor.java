@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The reason why the reading of a token's balances is not complete. */
+/** Why user-service has not finished reading an ERC-20 token's balances for a vote. */
 public enum WaitingFor {
     /** The block is not final yet. */
     FINALITY,
     /** The holders are being found or read. */
     HOLDERS,
-    /** The nodes fail, or their answers do not add up. */
+    /** The blockchain nodes fail, or their answers are inconsistent. */
     NODES;
 
     private static final ObjectMapper JSON = new ObjectMapper();

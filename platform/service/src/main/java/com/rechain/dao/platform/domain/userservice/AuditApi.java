@@ -22,7 +22,7 @@ import org.eclipse.microprofile.rest.client.annotation.RegisterClientHeaders;
 import org.eclipse.microprofile.rest.client.inject.RegisterRestClient;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of user-service that an auditor's link reads. None returns a mail address. */
+/** The routes of user-service whose data an auditor may read. None returns a mail address. */
 @Path("/internal/v1/spaces/{spaceId}")
 @RegisterRestClient(configKey = "user-service")
 @RegisterClientHeaders(InternalSecretHeaders.class)

@@ -67,7 +67,7 @@ public interface ElectorateApi {
     List<Acceptance> acceptances(
             @PathParam("spaceId") UUID spaceId, @QueryParam("since") String since);
 
-    /** The people behind up to 1,000 frozen invitations. Unknown ones are left out. */
+    /** The invitees for up to 1,000 invitations in a vote's voter list; omits unknown ones. */
     @POST
     @Path("/invitees/contacts")
     @Consumes(MediaType.APPLICATION_JSON)
@@ -151,12 +151,11 @@ public interface ElectorateApi {
             @Nullable Instant acceptedAt) {}
 
     /**
-     * The person behind a frozen invitation.
-     *
+     * The invitee behind an invitation in a vote's frozen voter list.
      * @param name shown only to admins, like the invited mail address
      * @param memberId the person's account, if it has joined
      * @param linkId the link that accepts the person's current invitation; null if no mail can be
-     *     sent
+     * sent
      * @param reader the recipient of mails with that link; never shown
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

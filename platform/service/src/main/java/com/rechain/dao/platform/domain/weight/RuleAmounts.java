@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the amounts of weight in the JSON of voting rules and settings, and converts them to other
- * decimals. Shares, numbers of people and the costs of a budget are not weights. The JSON may be
- * partial or invalid; what is not a number stays as it is.
+ * Finds the amounts of voting weight in the JSON of voting rules and settings, and rescales them
+ * when a space changes the number of decimal places of its weights. Shares, numbers of people and
+ * the costs of a budget are not weights. The JSON may be partial or invalid; non-numbers stay
+ * unchanged.
  */
 public final class RuleAmounts {
     private static final String ROOTS = "/defaultOption/quorum/roots";

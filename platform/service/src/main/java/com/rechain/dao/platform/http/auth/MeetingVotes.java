@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds the meeting that a vote belongs to. In a service without such a bean, meeting links can
- * access no proposal.
+ * Finds the meeting that a vote belongs to, so that a personal meeting link is limited to that
+ * meeting's votes. In a service without such a bean, these links can access no proposal.
  */
 public interface MeetingVotes {
 

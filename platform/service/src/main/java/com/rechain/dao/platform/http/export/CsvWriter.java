@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes comma-separated values (RFC 4180) in UTF-8. A text that a spreadsheet would calculate gets
- * an apostrophe before its formula.
+ * Writes comma-separated values (RFC 4180) in UTF-8. Against formula injection, text that a
+ * spreadsheet would evaluate is prefixed with an apostrophe.
  */
 final class CsvWriter implements TableWriter {
     private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};

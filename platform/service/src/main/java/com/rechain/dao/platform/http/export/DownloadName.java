@@ -7,15 +7,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The two names of a download (RFC 6266). Browsers use the name with the title. {@code curl -OJ}
- * uses the name with the id, which the checksum line also has.
- *
+ * The file name of a download, in two forms (RFC 6266). Browsers use the one with the title. {@code
+ * curl -OJ} uses the one with the id, which the file's published checksum also names.
  * @param kind what the file holds, such as {@code ballots}
- * @param id letters, digits and hyphens of ASCII
+ * @param id ASCII letters, digits and hyphens
  * @param title any text that people wrote; null if it is not known
  */
 public record DownloadName(String kind, String id, @Nullable String title) {
-    /** At four bytes each, the name still fits the 255 bytes that file systems allow. */
+    /** In code points. At four bytes each, the name still fits file systems' 255 bytes. */
     private static final int MAX_TITLE_LENGTH = 55;
 
     // Characters that file systems refuse, and invisible ones, which can disguise the extension.

@@ -7,9 +7,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Discards what is written to it, and meanwhile sends the client a space every few seconds, because
- * the gateway and the CDN abort a response that is silent for 30 seconds. If the client has
- * disconnected, that write fails and ends the work.
+ * Keeps a response alive while a table is only hashed, not sent. Discards what is written to it,
+ * and sends the client a space every few seconds, because the gateway and the CDN abort a response
+ * that is silent for 30 seconds. If the client has disconnected, that write fails and ends the
+ * work.
  */
 final class KeepAliveSink extends OutputStream {
     static final Duration PAUSE = Duration.ofSeconds(5);

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.http.export;
 
 import java.io.IOException;
 
-/** The rows of a table, the names of its columns first. Writing it again gives the same rows. */
+/** Writes the rows of an exported table, header first. Must give the same rows each time. */
 @FunctionalInterface
 public interface TableContent {
     void writeTo(TableWriter table) throws IOException;

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the cells of a sheet as XML. */
+/** Writes the cells of an Excel (XLSX) worksheet as XML. */
 final class XlsxCells {
     /** The most characters that a cell can have. */
     static final int LONGEST_TEXT = 32_767;
@@ -18,11 +18,11 @@ final class XlsxCells {
     // lost.
     private static final int MAX_DIGITS = 15;
 
-    // Spreadsheets read _x0041_ as an A.
+    // Text such as _x0041_, which spreadsheets would decode (as "A") unless it is escaped.
     private static final Pattern ESCAPE = Pattern.compile("_(?=x[0-9A-Fa-f]{4}_)");
     private static final char UNREADABLE = '\uFFFD';
 
-    // A date is the number of days since this one.
+    // Spreadsheets store a date as the number of days since this instant.
     private static final Instant DAY_ZERO = Instant.parse("1899-12-30T00:00:00Z");
     private static final BigDecimal DAY = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
 
@@ -57,7 +57,7 @@ final class XlsxCells {
         xml.append("</t></is></c>");
     }
 
-    /** A value as its cell shows it; a date has as many characters as its format. */
+    /** A value as text. For a date, a placeholder of the displayed length, for measuring. */
     static String text(Object value) {
         return switch (value) {
             case BigDecimal decimal -> decimal.toPlainString();

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the column widths of a sheet from a sample of its rows. */
+/** Computes the column widths of an Excel worksheet from a sample of its rows. */
 final class XlsxColumns {
     private static final int MIN_WIDTH = 8;
     private static final int MAX_WIDTH = 70;

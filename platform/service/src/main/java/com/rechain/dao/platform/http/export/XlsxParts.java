@@ -4,7 +4,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The parts of a workbook besides its sheets. */
+/** The XML files of an Excel workbook (XLSX) other than its worksheets. */
 final class XlsxParts {
     static final String ROOT_RELATIONS =
             """

@@ -29,7 +29,7 @@ import java.util.Set;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
-/** Turns every exception that reaches JAX-RS into a problem, without leaking internal details. */
+/** Maps every exception in JAX-RS to an RFC 9457 response, without leaking internals. */
 public class ProblemMappers {
     private static final Logger LOG = Logger.getLogger(ProblemMappers.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);

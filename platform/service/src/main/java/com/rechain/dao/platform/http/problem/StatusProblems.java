@@ -41,7 +41,7 @@ final class StatusProblems {
 
     private static PlatformProblem type(int status) {
         for (PlatformProblem type : PlatformProblem.values()) {
-            // 422 has only one meaning here, so a bare status cannot stand for it.
+            // A bare 422 must not be reported as a reused idempotency key.
             if (type.status() == status && type != PlatformProblem.IDEMPOTENCY_KEY_REUSED) {
                 return type;
             }

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.storage.announce;
 
-/** Applies announcements to the memory of this instance. */
+/** Receives announcements: changes that instances publish through Redis, for their caches. */
 @FunctionalInterface
 public interface AnnouncementListener {
     /** Applies one announcement, or ignores it. It may come twice. Must not block. */

@@ -27,7 +27,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends announcements to other instances over Redis pub/sub, receives theirs, and renews the lease.
+ * Publishes changes ("announcements") to other instances through Redis, and receives theirs. Its
+ * heartbeats renew the lease that lets this instance trust its caches.
  */
 @ApplicationScoped
 public class Announcements {
@@ -155,8 +156,8 @@ public class Announcements {
     }
 
     /**
-     * With the lease, this bypasses the best-effort client. Its pause after one slow response would
-     * drop messages while other instances keep their leases.
+     * Publishes directly while this instance holds the lease. The best-effort client pauses after
+     * one slow response, and would drop messages while other instances keep their leases.
      */
     private void publish(String channel, String message) {
         if (lease.holds()) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the acknowledgements of the announcements of this instance. */
+/** Waits until other instances acknowledge the changes announced to them through Redis. */
 final class Receipts {
     private final AnnouncementLease lease;
     private final Map<Long, Awaited> awaited = new ConcurrentHashMap<>();

@@ -10,7 +10,10 @@ final class ClockBounds {
 
     private volatile Reading known;
 
-    /** At this process's {@code nanos}, the other clock was between these microseconds. */
+    /**
+     * When {@link System#nanoTime} was {@code nanos}, the other clock was within these microsecond
+     * bounds.
+     */
     private record Reading(long nanos, long earliest, long latest) {}
 
     ClockBounds(long nanos, long earliest, long latest) {

@@ -8,11 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Divides all aggregates into sixteen slots, so that a slot is never split between shards. This
- * holds if Vitess shards a schema by {@code xxhash} of the aggregate into 2, 4, 8 or 16 equal
- * shards. All slots with the same remainder by the number of shards are on the same shard, too.
- * Tables store the slot in a column named {@code lane}.
- *
+ * Divides all aggregates (entities such as a space or a proposal) into sixteen slots, so that a
+ * slot is never split between shards. This holds if Vitess shards a schema by {@code xxhash} of the
+ * aggregate into 2, 4, 8 or 16 equal shards. All slots with the same remainder by the number of
+ * shards are on the same shard, too. Tables store the slot in a column named {@code lane}.
  * <p>A slot is the first four bits of the hash in reversed order; Vitess's {@code reverse_bits} of
  * it leads back to the same shard. On a single primary, slots only spread the aggregates evenly.
  */
@@ -38,7 +37,7 @@ public final class ShardSlot {
         return Integer.reverse(firstOfRange) >>> (Integer.SIZE - 4);
     }
 
-    /** The slots of one part as an SQL list: all slots with {@code slot % parts == part}. */
+    /** An SQL list of the slots for one of several workers: {@code slot % parts == part}. */
     public static String list(int part, int parts) {
         return IntStream.range(0, COUNT)
                 .filter(slot -> slot % parts == part)

@@ -113,7 +113,7 @@ public final class Sql {
         }
     }
 
-    /** Runs a change. Returns the number of rows that it affected. */
+    /** Runs an INSERT, UPDATE or DELETE. Returns the number of affected rows. */
     public int update(Connection connection) throws SQLException {
         try (PreparedStatement statement = prepare(connection)) {
             return statement.executeUpdate();

@@ -6,10 +6,13 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * An action that this instance has leased to run once. Others skip it until the lease ends.
- *
- * @param leasedUntil identifies the lease. If another lease has replaced it, the result is only
- *     recorded
+ * An action of a proposal that this instance has leased, to run it once.
+ * @param title the proposal's title
+ * @param position the action's number in the proposal, from 1
+ * @param executionId the same for every attempt, so that receivers can detect a repeat
+ * @param attempt this attempt's number in the action's history, from 1; never reset
+ * @param tries attempts counted for the retry limit, with this one; reset by an admin's retry
+ * @param leasedUntil the end of the lease. If it has changed, the result is only recorded
  */
 public record LeasedAction(
         Proposal.Identity proposal,

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a certified result that say who has won, and whether a runoff follows. */
+/**
+ * The fields of a certified result that say who has won, and whether a runoff follows. Options are
+ * given by their numbers, from 1.
+ */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record CertifiedResult(
         @Nullable List<Integer> tied,
@@ -26,7 +29,7 @@ public record CertifiedResult(
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Cast(@Nullable String ballots) {}
 
-    /** Whether the vote is void for lack of ballots. An optimistic vote can succeed without any. */
+    /** Whether the vote is void for lack of ballots. An optimistic vote can pass without any. */
     public boolean decidesNothing(ProposalOutcome outcome) {
         return outcome != ProposalOutcome.SUCCEEDED && cast != null && "0".equals(cast.ballots());
     }

@@ -17,7 +17,10 @@ import java.math.BigInteger;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The ordinary source of weights: the space stores a weight for each member. */
+/**
+ * The default {@link WeightSource}: checks and completes a draft's rules in a space that stores a
+ * voting weight for each member, and so uses no ERC-20 token.
+ */
 @ApplicationScoped
 @Priority(-1)
 public class MemberWeights implements WeightSource {

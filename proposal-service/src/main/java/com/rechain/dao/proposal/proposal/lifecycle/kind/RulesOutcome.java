@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The result of completing an author's rules, so that they can be frozen. */
+/**
+ * The result of filling in an author's voting rules with defaults at publishing. {@link #complete}
+ * does that; the other factories build the refusals.
+ */
 public sealed interface RulesOutcome {
 
     /** The rules, with amounts in the current decimals of the space. */

@@ -7,8 +7,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Chooses the kind of a vote and the source of its weights. The ordinary beans apply to everything
- * and have the lowest priority, so they are last in the lists.
+ * Chooses the kind of a vote and the source of its weights. The default implementations match every
+ * vote and have the lowest priority, so they are tried last.
  */
 @ApplicationScoped
 public class VoteKinds {

@@ -46,7 +46,7 @@ public class MeetingProposals implements MeetingVotes {
         this.primary = primary;
     }
 
-    /** Publishes a wording that has complete rules and a start. The chair is its author. */
+    /** Publishes content that has complete rules and a start time. The chair is its author. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void publish(UUID id, Meeting meeting, Wording wording, MeetingPart part, Instant now) {
         UUID spaceId = meeting.spaceId();

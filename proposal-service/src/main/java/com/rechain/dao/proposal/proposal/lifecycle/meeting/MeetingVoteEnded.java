@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** How a vote of a meeting has ended. The same end can be reported twice. */
+/** How a vote of a meeting has ended: decided, without ballots, or canceled. May arrive twice. */
 public record MeetingVoteEnded(UUID proposalId, End end) {
 
     /** The end of a vote that has a final result. */
@@ -37,8 +37,8 @@ public record MeetingVoteEnded(UUID proposalId, End end) {
 
     /**
      * The vote has a result.
-     *
-     * @param secondRound the wording, with complete rules, that the result calls for
+     * @param winners the winning choices; empty for a for/against vote
+     * @param secondRound the content and rules of the runoff; null if none is needed
      */
     public record Decided(String outcome, List<String> winners, @Nullable Wording secondRound)
             implements End {}

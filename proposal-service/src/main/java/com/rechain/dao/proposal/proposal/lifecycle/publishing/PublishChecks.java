@@ -20,7 +20,10 @@ import java.util.UUID;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The checks before a proposal is published that need more than the content of the draft. */
+/**
+ * Checks a draft just before publishing: the author's role, the texts, the predecessor, and the
+ * limits on the number of proposals.
+ */
 @ApplicationScoped
 public class PublishChecks {
     /** Publishing needs no lock while a space is more than this far below its limit. */

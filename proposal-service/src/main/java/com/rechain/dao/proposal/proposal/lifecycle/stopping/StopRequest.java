@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record StopRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.")
                 @Nullable String reason) {
-    /** Cleans the text. */
+    /** Normalizes the text. */
     public StopRequest {
         reason = RequiredText.clean(reason);
     }

@@ -20,16 +20,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reduces the decimals of a secret vote in a token space, if its total weight would otherwise be
- * too large to decrypt.
+ * Rounds the weights of a secret ERC-20 token vote to fewer decimals if their total would otherwise
+ * be too large to decrypt.
  */
 final class SecretTokenRules {
-    /** The total weight is read before the vote's snapshot block, and may grow until then. */
+    /** A safety factor: the total weight may still grow until the vote's snapshot block. */
     private static final BigInteger HEADROOM = BigInteger.TWO;
 
     private SecretTokenRules() {}
 
-    /** Fits complete rules to the total weight. Both have the decimals of the space. */
+    /** Returns the rules with few enough decimals, or refuses. Inputs use the space's decimals. */
     static RulesOutcome fit(Rules rules, ProposalRow draft, @Nullable String totalWeight) {
         if (totalWeight == null || !rules.isSecret()) {
             return new RulesOutcome.Complete(rules);
@@ -56,7 +56,7 @@ final class SecretTokenRules {
                                         .formatted(most)));
     }
 
-    /** An action's minimum balance is never converted, so voters would be shown a wrong amount. */
+    /** False if an amount does not fit, or an action sets a minimum balance (never converted). */
     private static boolean canConvert(ProposalRow draft, int decimals) {
         Wording wording = draft.wording();
         return wording.plan().actions().stream()

@@ -25,7 +25,7 @@ public class LinkBallotEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields of both events. */
+    /** The payload of both the received and the relayed event. */
     record LinkBallot(
             @Nullable UUID proposalId,
             @Nullable UUID spaceId,

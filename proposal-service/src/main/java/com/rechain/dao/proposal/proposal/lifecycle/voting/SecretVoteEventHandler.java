@@ -18,8 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the proposal of a vote that cannot have a result, and forwards requests for trustees to
- * the topic proposal-events.
+ * Handles two events of voting-service: cancels the proposal of a vote that has failed, and
+ * forwards requests for trustees (the key holders of secret votes) to notification-service.
  */
 @ApplicationScoped
 public class SecretVoteEventHandler implements EventHandler {

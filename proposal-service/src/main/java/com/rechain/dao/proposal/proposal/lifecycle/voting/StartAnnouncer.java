@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Announces each opened vote exactly once, even if several instances run. It locks the row, and
- * marks it in the transaction of the event.
+ * Sends the "started" event of each opened vote exactly once, even if several instances run. It
+ * locks the row, and marks it in the transaction of the event.
  */
 @ApplicationScoped
 public class StartAnnouncer {

@@ -13,7 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Checks every second, in every instance, for votes that have opened, and has them announced. */
+/** Polls in every instance for votes that have opened, and sends their "started" events. */
 @ApplicationScoped
 public class StartScheduler {
 

@@ -80,7 +80,7 @@ public class VotingEventHandler implements EventHandler {
             @Nullable CertifiedResult result,
             @Nullable Instant certifiedAt) {}
 
-    /** Why the end of a vote has moved. */
+    /** Why the end of a vote has moved. DECIDED and SUPER_QUORUM end it early. */
     enum MoveReason {
         EXTENDED,
         DECIDED,

@@ -51,7 +51,7 @@ public class WithdrawalEventHandler implements EventHandler {
     record CandidateWithdrawn(
             @Nullable UUID proposalId, int choice, @Nullable Instant withdrawnAt) {}
 
-    /** {@code proposal.candidate-withdrawn.v1}. */
+    /** {@code proposal.candidate-withdrawn.v1}. {@code changeable}: voters can change ballots. */
     record NamedWithdrawal(
             UUID proposalId,
             UUID spaceId,

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Finds blocks by their number, their finality or their time. */
+/** Finds blockchain blocks by their number, their finality or their time. */
 public final class Blocks {
 
-    /** A node that is further behind than this has a fault. */
+    /** A healthy node has the state of every block that is older than this. */
     private static final Duration USUAL_LAG = Duration.ofMinutes(1);
 
     private Blocks() {}

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that the nodes of a chain offer all that a vote needs. */
+/** Checks that a blockchain's nodes support every call that a token vote needs. */
 public final class ChainProbe {
 
-    /** A full node keeps the states of 128 blocks, which is too few. */
+    /** An ordinary node keeps the state of only 128 blocks, so probe further back. */
     private static final long OLD_STATE = 200;
 
     private ChainProbe() {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads the logs of a contract. */
+/** Reads a contract's event logs from blockchain nodes. */
 public final class Logs {
 
     /** The block and the topics of a log. Each topic has {@code 0x} and 64 digits in lower case. */
@@ -20,8 +20,8 @@ public final class Logs {
     private Logs() {}
 
     /**
-     * The logs that begin with some topics, in a range of blocks that includes both ends. A node
-     * may leave some out.
+     * Reads the logs whose first topics are {@code topics}, in the blocks {@code from} to {@code
+     * to}, inclusive. A node may silently omit some.
      */
     public static List<Log> of(
             Nodes nodes, Address contract, List<String> topics, long from, long to) {
@@ -42,9 +42,7 @@ public final class Logs {
                         Hex.quantity(to)));
     }
 
-    /**
-     * All logs of the contract in one block, from its receipts, to which no limit on logs applies.
-     */
+    /** Reads a block's logs from its receipts, which bypasses the node's limit on logs. */
     public static List<Log> fromReceipts(Nodes nodes, Address contract, long block) {
         return nodes.read(
                 result ->

@@ -44,12 +44,12 @@ public final class Multicall {
 
     private Multicall() {}
 
-    /** One answer for each call, with as much gas as the node allows. */
+    /** Runs the calls with as much gas as the node allows; returns one answer per call. */
     public static List<Answer> run(Nodes nodes, Block block, List<Call> calls) {
         return run(nodes, block, calls, Map.of());
     }
 
-    /** The same with fixed gas. If the calls use it up, they have all failed. */
+    /** Runs the calls with a gas limit. If they exceed it, every answer is a failure. */
     public static List<Answer> run(Nodes nodes, Block block, List<Call> calls, long gas) {
         return run(nodes, block, calls, Map.of("gas", Hex.quantity(gas)));
     }

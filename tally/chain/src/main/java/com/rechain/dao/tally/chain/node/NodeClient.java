@@ -30,7 +30,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
-/** Calls one node, within a deadline for the whole answer and a limit on its size. */
+/** Sends JSON-RPC calls to one blockchain node, with a timeout and a response size limit. */
 final class NodeClient {
 
     /** Twice the size of 10,000 logs, which is the usual limit of providers. */
@@ -147,7 +147,7 @@ final class NodeClient {
         } catch (TimeoutException _) {
             throw new NodeException(Failure.BUSY, "did not answer in time");
         } catch (ExecutionException e) {
-            // Another node may come up under the same URL.
+            // Check the chain id again: another node may come up under the same URL.
             isOnChain = false;
             throw switch (e.getCause()) {
                 case ConnectException _, HttpConnectTimeoutException _ ->

@@ -30,7 +30,7 @@ final class NodeErrors {
 
     private NodeErrors() {}
 
-    /** The failure for an error of JSON-RPC. */
+    /** Converts a JSON-RPC error to an exception. */
     static NodeException of(JsonNode error) {
         int code = error.path("code").asInt();
         String words = words(error);
@@ -43,7 +43,7 @@ final class NodeErrors {
         return lackOfBlock(words).orElseGet(() -> new NodeException("answered with error " + code));
     }
 
-    /** The failure for an HTTP status other than 200, whose body may have an error too. */
+    /** Converts an HTTP status other than 200, and any error in the body, to an exception. */
     static NodeException of(int status, JsonNode error) {
         String words = words(error);
         if (status == 402 || QUOTA.matcher(words).find()) {

@@ -3,8 +3,9 @@ package com.rechain.dao.tally.chain.node;
 import java.util.Objects;
 
 /**
- * No node has given a usable answer. The message is safe to show: it has neither a node's URL nor a
- * node's own words, which can repeat the key in that URL. For the same reason there is no cause.
+ * No blockchain node gave a usable response. The message is safe to show: it contains neither a
+ * node's URL nor the node's error text, which can repeat the API key in that URL. For the same
+ * reason there is no cause.
  */
 public class NodeException extends RuntimeException {
 

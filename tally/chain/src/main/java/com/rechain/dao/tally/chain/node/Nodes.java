@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The nodes of one chain. A call tries each once, beginning with the last that has answered. A node
- * is used only after it has named the right chain. Calls block, and can come from many threads.
+ * A JSON-RPC client that fails over between the nodes of one blockchain. A call tries each node in
+ * turn, starting with the last one that answered. A node is used only after it has reported the
+ * right chain id. Calls block, and are thread-safe.
  */
 public final class Nodes implements AutoCloseable {
 
@@ -50,7 +51,7 @@ public final class Nodes implements AutoCloseable {
         }
         this.chainId = chainId;
         this.observer = observer;
-        // A second with the usual timeout, and less for callers that cannot wait.
+        // One second with the default timeout, and proportionally less with a shorter one.
         pause = timeout.dividedBy(TIMEOUT.toSeconds());
         HttpClient client =
                 HttpClient.newBuilder()
@@ -77,12 +78,11 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Calls a method and reads its result. It waits briefly at a rate limit, or a search of many
-     * calls would never get past a limit for each second. It also tries once more for a missing
-     * block, because the nodes behind one address are at different heights.
-     *
+     * Calls a JSON-RPC method and parses its result. It retries after a rate limit, so that a long
+     * series of calls survives a per-second limit. It also retries once for a missing block,
+     * because the nodes behind one URL can be at different heights.
      * @param reader throws {@link IllegalArgumentException} for a malformed result, so that the
-     *     next node is tried
+     * next node is tried
      * @throws NodeException if all nodes fail
      */
     public <T> T read(Function<JsonNode, T> reader, String method, Object... params) {
@@ -142,7 +142,7 @@ public final class Nodes implements AutoCloseable {
                 !refusals.isEmpty() && refusals.stream().allMatch(NodeException::lacksBlock));
     }
 
-    /** Begins later calls with the next node, because the answers of this one did not add up. */
+    /** Makes later calls start with the next node. Use it after inconsistent responses. */
     public synchronized void preferNext() {
         preferred = (preferred + 1) % clients.size();
     }

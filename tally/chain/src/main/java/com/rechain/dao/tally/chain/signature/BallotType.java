@@ -11,7 +11,7 @@ import com.rechain.dao.tally.chain.Keccak;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One list of fields for the EIP-712 type {@code Ballot}, which hashes and describes messages. */
+/** Hashes and describes EIP-712 {@code Ballot} messages from one list of fields. */
 final class BallotType {
 
     private static final String NAME = "REChain DAO";

@@ -20,10 +20,9 @@ public final class ChoiceWords {
     private ChoiceWords() {}
 
     /**
-     * The words of one option, the hash of a secret ballot, or else the choice's canonical JSON
-     * with words for the options' numbers.
-     *
-     * @param choice a valid choice, as a receipt has it
+     * Returns the label of a single option, the hash of a secret ballot, or else the choice's
+     * canonical JSON with labels in place of option numbers.
+     * @param choice a valid choice, as it appears in a receipt
      */
     public static String of(JsonNode choice, List<String> options) {
         if (choice.has(EncryptedChoice.FIELD)) {
@@ -34,8 +33,9 @@ public final class ChoiceWords {
     }
 
     /**
-     * Words a split ballot as {@code Docs 66.7% (2), Bridge 33.3% (1)}. The points and the quotes
-     * keep one text from fitting two ballots.
+     * Formats a split ballot as {@code Docs 66.7% (2), Bridge 33.3% (1)}. The points in
+     * parentheses, and quotes around unusual labels, ensure that different ballots get different
+     * texts.
      */
     static String shares(JsonNode choice, List<String> options) {
         List<String> words = distinct(options);
@@ -60,7 +60,7 @@ public final class ChoiceWords {
         return name + " " + tenths / 10 + "." + tenths % 10 + "% (" + points + ")";
     }
 
-    /** Numbers all options if two are alike, since one signature would fit both. */
+    /** Numbers the labels if two are equal, or one signature would be valid for both. */
     private static List<String> distinct(List<String> options) {
         return new HashSet<>(options).size() == options.size()
                 ? options

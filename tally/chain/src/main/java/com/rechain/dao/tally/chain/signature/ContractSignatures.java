@@ -22,12 +22,12 @@ public final class ContractSignatures {
 
     private static final byte[] WRAPPER_SUFFIX = Hex.bytes("0x" + "6492".repeat(16));
 
-    /** A fixed limit bounds the work of a stranger's code, and makes all nodes agree. */
+    /** A fixed limit bounds the work of untrusted code, and makes all nodes agree. */
     private static final long GAS = 10_000_000;
 
     private ContractSignatures() {}
 
-    /** Failing nodes give a {@code NodeException}, and never false. */
+    /** Throws a {@code NodeException} if the nodes fail, so false always means invalid. */
     public static boolean isValid(
             Nodes nodes, Block block, Address wallet, byte[] hash, byte[] signature) {
         List<Multicall.Call> calls = calls(wallet, hash, signature);
@@ -39,8 +39,8 @@ public final class ContractSignatures {
     }
 
     /**
-     * A wrapped signature is tried before and after its factory's call. A malformed wrapper gives
-     * no calls.
+     * Returns the calls that check a signature. An ERC-6492 signature is checked before and after
+     * deploying the wallet. Empty if its wrapper is malformed.
      */
     private static List<Multicall.Call> calls(Address wallet, byte[] hash, byte[] signature) {
         int end = signature.length - Abi.WORD;

@@ -39,10 +39,9 @@ public final class TokenBallot {
     }
 
     /**
-     * The same ballot, whose {@link #hashes()} also cover its wording in percent if it splits a
-     * weight.
-     *
-     * @param choice a valid choice, as a receipt has it
+     * Returns a copy whose {@link #hashes()} also cover the choice written in percentages, if the
+     * ballot splits its weight between options.
+     * @param choice a valid choice, as it appears in a receipt
      */
     public TokenBallot withShares(SystemName system, JsonNode choice, List<String> options) {
         boolean isSplit =
@@ -58,7 +57,7 @@ public final class TokenBallot {
                 : this;
     }
 
-    /** The hash of each wording that may be signed, with the web app's first. */
+    /** One hash per accepted text of the choice. The text that the web app uses is first. */
     public Stream<byte[]> hashes() {
         return wordings.stream().map(words -> TYPE.hash(message().put("choice", words)));
     }
@@ -79,7 +78,7 @@ public final class TokenBallot {
     }
 
     private ObjectNode message() {
-        // The times of blocks are whole seconds, so the fraction selects no other block.
+        // Block times are whole seconds, so truncating selects the same block.
         Instant balancesAt = rule.readAt(startsAt).truncatedTo(ChronoUnit.SECONDS);
         return ballot.message()
                 .put("chainId", Long.toString(rule.chainId()))

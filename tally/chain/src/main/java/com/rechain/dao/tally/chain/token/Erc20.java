@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Erc20 {
 
-    /** With delegates, such a call takes about 7 million gas. */
+    /** With delegates, a batch of this size takes about 7 million gas. */
     public static final int HOLDERS_PER_CALL = 500;
 
     private static final byte[] BALANCE_OF = Abi.selector("balanceOf(address)");
@@ -45,7 +45,7 @@ public final class Erc20 {
         this.contract = contract;
     }
 
-    /** Describes the token, or says why the address is none. */
+    /** Reads the token's metadata, or explains why the address is not an ERC-20 token. */
     public Parsed<TokenFacts> facts(Block block) {
         List<Answer> answers =
                 Multicall.run(
@@ -110,8 +110,7 @@ public final class Erc20 {
                 }
             }
         } catch (NodeException e) {
-            // An outage also fails for the newer block, and must not start a scan of the whole
-            // chain.
+            // Rethrow on an outage (the newest block fails too), or we would scan the whole chain.
             if (!e.isRefusal() || !hasCode(deployed.number())) {
                 throw e;
             }
@@ -119,10 +118,7 @@ public final class Erc20 {
         return earliest;
     }
 
-    /**
-     * One holding for each address, in their order. Calls are halved if the nodes refuse their size
-     * or gas.
-     */
+    /** Reads each holder's balance, in order. Halves the batch if the nodes refuse it. */
     public List<Holding> holdings(Block block, List<Address> holders, boolean withDelegates) {
         List<Holding> holdings = new ArrayList<>(holders.size());
         int perCall = HOLDERS_PER_CALL;
@@ -167,7 +163,7 @@ public final class Erc20 {
     private Holding holding(
             Block block, Address holder, Answer balance, @Nullable Answer delegates) {
         boolean isZero = holder.equals(Address.ZERO);
-        // If this call reverts, assume 0: the check against the supply reveals an error.
+        // Some tokens revert for the zero address. Assume 0; the supply check catches an error.
         BigInteger amount =
                 isZero && !balance.success()
                         ? BigInteger.ZERO
@@ -184,7 +180,7 @@ public final class Erc20 {
         return new Holding(holder, amount, delegate.equals(Address.ZERO) ? null : delegate);
     }
 
-    /** Multicall3 answered, so the node has this state and the token is really absent. */
+    /** Whether the token has no code at this block. Multicall3 answered, so the state exists. */
     private boolean isUndeployed(Answer answer, Block block) {
         return answer.success() && answer.data().length == 0 && !hasCode(block.number());
     }
@@ -227,7 +223,7 @@ public final class Erc20 {
         }
     }
 
-    /** A token need not have the function. An answer that is not understood counts as none. */
+    /** Decodes the result of an optional function; empty if it failed or is malformed. */
     private static <T> Optional<T> optional(Answer answer, Function<byte[], T> decoder) {
         try {
             return answer.success() ? Optional.of(decoder.apply(answer.data())) : Optional.empty();

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Learns the addresses in a token's transfers, one range of blocks at a time. Providers limit
- * ranges and answers, and their errors differ. So the range is halved on any refusal or timeout,
- * and grows again after an answer. An instance serves one thread at a time.
+ * Collects the addresses in an ERC-20 token's transfers, one range of blocks at a time. Providers
+ * limit ranges and responses, and their errors differ. So the range is halved on any refusal or
+ * timeout, and grows again after a success. Not thread-safe.
  */
 public final class HolderScanner {
 
@@ -61,11 +61,10 @@ public final class HolderScanner {
     }
 
     /**
-     * A slower scanner, for a token whose balances did not add up. A node that cuts answers
-     * silently does so at one length, so this scanner splits each answer that is as long as the
-     * longest so far.
-     *
-     * @param attempt from 1 to 3; each has a tenth of the range before it
+     * Creates a slower scanner, for a rescan after the balances did not add up to the supply. A
+     * node that silently truncates responses always does so at the same length, so this scanner
+     * splits the range whenever a response is as long as the longest so far.
+     * @param attempt from 1 to 3; each attempt divides the maximum range by ten
      */
     public static HolderScanner again(Nodes nodes, Address contract, int attempt) {
         return new HolderScanner(
@@ -106,9 +105,7 @@ public final class HolderScanner {
         }
     }
 
-    /**
-     * An answer may be cut after any log, so the next step begins with the block of its last one.
-     */
+    /** The last block with complete logs: the response may be truncated within its final block. */
     private static long completeUntil(List<Log> logs, long from, long last) {
         return Math.max(from, logs.stream().mapToLong(log -> log.block() - 1).max().orElse(last));
     }
@@ -147,7 +144,7 @@ public final class HolderScanner {
         return new Step(lastBlock, addresses);
     }
 
-    /** A fourth topic is the amount, or the id of an item. */
+    /** Returns sender and recipient. A fourth topic (amount or NFT id) is ignored. */
     private List<Address> parties(Log transfer) {
         List<String> topics = transfer.topics();
         try {

@@ -5,8 +5,7 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The balance of an address at one block, in the token's smallest unit.
- *
- * @param delegate null if the token names none, or was not asked
+ * The ERC-20 balance of a wallet address at one block, in the token's smallest unit.
+ * @param delegate null if the holder has no delegate, or delegates were not requested
  */
 public record Holding(Address address, BigInteger balance, @Nullable Address delegate) {}

@@ -2,7 +2,7 @@ package com.rechain.dao.tally.chain.token;
 
 import com.rechain.dao.tally.chain.node.NodeException;
 
-/** A node has run a call, and the token's contract has failed or is not understood. */
+/** The node worked, but the ERC-20 contract failed or returned malformed data. */
 public final class TokenException extends NodeException {
 
     private static final long serialVersionUID = 1L;

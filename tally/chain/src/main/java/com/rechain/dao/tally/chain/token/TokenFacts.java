@@ -5,10 +5,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A token's description of itself. Name and symbol are a stranger's text, and can be empty.
- *
+ * An ERC-20 token's metadata. Name and symbol are untrusted text, and can be empty.
  * @param delegates whether the token has a function {@code delegates(address)} that returns one
- *     address
+ * address
  */
 public record TokenFacts(
         String name, String symbol, int decimals, BigInteger totalSupply, boolean delegates) {

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 
 /**
- * Checks the ballots of the public data on all processors, and adds up the last one of each
- * credential.
+ * Verifies the encrypted ballots of a Belenios archive in parallel, and sums the last ballot of
+ * each credential.
  */
 final class BallotBox {
     private static final int AT_ONCE = 512;

@@ -12,14 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the events of the public data in their order, and checks that they are one chain. */
+/** Reads the events of a Belenios archive in order, and checks their hash chain. */
 final class EventReader {
     private final InputStream in;
     private @Nullable Event next;
 
-    /**
-     * @param data the files since the event before, by their hashes
-     */
+    /** @param data the data files since the previous event, by their hashes */
     record Event(
             String type, String hash, int height, String payloadHash, Map<String, String> data) {
         String payload() {

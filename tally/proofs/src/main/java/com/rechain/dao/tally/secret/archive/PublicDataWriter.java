@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the public data step by step. The same steps always give the same bytes. */
+/** Writes a Belenios archive ({@code .bel}) event by event. The output is deterministic. */
 public final class PublicDataWriter {
     private final OutputStream out;
     private final long timestamp;

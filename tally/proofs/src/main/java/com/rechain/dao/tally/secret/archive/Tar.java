@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Old-style tar. It ends without the usual empty blocks, on which belenios-tool fails. */
+/** Reads and writes old-style tar, without the final empty blocks that break belenios-tool. */
 final class Tar {
     private static final int BLOCK = 512;
     private static final int LARGEST = 64 << 20;

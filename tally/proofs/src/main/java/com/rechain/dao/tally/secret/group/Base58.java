@@ -2,7 +2,7 @@ package com.rechain.dao.tally.secret.group;
 
 import java.math.BigInteger;
 
-/** The digits of ids, credentials and seeds. They have no 0, O, I or l. */
+/** Base58 encoding of ids, credentials and seeds. Its alphabet has no 0, O, I or l. */
 public final class Base58 {
     private static final String DIGITS =
             "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";

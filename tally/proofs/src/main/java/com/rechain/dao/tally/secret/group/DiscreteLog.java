@@ -13,7 +13,7 @@ public final class DiscreteLog {
 
     private static final int LARGEST_BATCH = 512;
 
-    /** An entry has the number of its step plus 1 in these bits, and its key in the others. */
+    /** The mask of an entry's baby step number plus 1. The other bits hold its key. */
     private static final long STEP_BITS = (1 << 21) - 1;
 
     /** A hash table with linear probing, in which 0 is a free slot. */
@@ -24,7 +24,7 @@ public final class DiscreteLog {
     private final Walk down;
     private final LongAdder batches = new LongAdder();
 
-    /** For totals that are together about as large as {@code most}. */
+    /** Prepares a search for totals whose sum is about {@code most}. */
     public DiscreteLog(BigInteger most) {
         this(most, 1);
     }
@@ -85,7 +85,10 @@ public final class DiscreteLog {
         table[slot] = (key & ~STEP_BITS) | (step + 1);
     }
 
-    /** The logarithm, if it is a baby step with this key away from {@code taken}; else negative. */
+    /**
+     * Looks the key up, and returns {@code taken} ± its baby step if that is the logarithm, or else
+     * a negative number.
+     */
     private long confirmed(long key, long taken, Point total) {
         for (int slot = firstSlot(key); table[slot] != 0; slot = (slot + 1) % table.length) {
             if (((table[slot] ^ key) & ~STEP_BITS) == 0) {

@@ -11,17 +11,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says that at least one of its claims is true. Its proof does not tell which.
- *
- * @param context what is hashed before the commitments
+ * A zero-knowledge OR proof: at least one of its claims is true, but it hides which.
+ * @param context the text that is hashed before the commitments
  */
 public record Disjunction(String context, List<Claim> claims) {
 
     /**
-     * Says that the sum of some ciphertexts is {@code value}.
-     *
-     * @param from the first of them
-     * @param to the one after the last
+     * The claim that the ciphertexts in a range add up to {@code value}.
+     * @param from the first index
+     * @param to the index after the last
      */
     public record Claim(int from, int to, int value) {}
 
@@ -33,10 +31,9 @@ public record Disjunction(String context, List<Claim> claims) {
     }
 
     /**
-     * True and false claims go through the same steps: the challenge has no part in the commitment
-     * of a true one, so it can be chosen last.
-     *
-     * @param key the multiples of the election's key
+     * Builds the proof. True and false claims take the same steps: a true claim's commitment does
+     * not depend on its challenge, so that challenge can be chosen last.
+     * @param key multiplies the election's public key by a scalar
      */
     public List<Proof> prove(List<Opening> openings, Function<BigInteger, Point> key) {
         List<Opening> sums =

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** An element of the group. As text it is 64 hexadecimal digits, the highest byte first. */
+/** A point of the Ed25519 group. As text it is 64 hexadecimal digits, big-endian. */
 public final class Point {
     public static final Point ZERO = new Point(EdwardsPoint.IDENTITY, null);
     public static final Point BASE = new Point(Constants.ED25519_BASEPOINT, null);

@@ -5,9 +5,9 @@ import java.math.BigInteger;
 import java.util.List;
 
 /**
- * A point times 1, 16, 256 and so on. With these, a multiplication needs no doubling (Yao's
- * method), and checking a ballot multiplies each of its points three times. The timing leaks the
- * factor, so this is never used for secrets.
+ * Precomputed multiples of a curve point: times 1, 16, 256 and so on. With these, a multiplication
+ * needs no doubling (Yao's method), which pays because checking a ballot multiplies each point
+ * three times. The timing leaks the factor, so never use this for secrets.
  */
 final class Powers {
     private static final int DIGITS = 64;

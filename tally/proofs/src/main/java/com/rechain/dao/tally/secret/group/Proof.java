@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 
 /**
- * A step of a proof. By itself, it is a Schnorr signature: it shows that its maker knows the secret
- * of a point.
+ * A challenge and response of a zero-knowledge proof. By itself it is a Schnorr signature, which
+ * shows that the signer knows a point's private key.
  */
 public record Proof(BigInteger challenge, BigInteger response) {
 
@@ -31,7 +31,7 @@ public record Proof(BigInteger challenge, BigInteger response) {
         return Scalars.hash(context + commitment(key)).equals(challenge);
     }
 
-    /** The point that the maker committed to, if this step is true for {@code key}. */
+    /** Recomputes the prover's commitment, assuming that the proof is valid for {@code key}. */
     public Point commitment(Point key) {
         return Point.sumOf(key.term(challenge), Point.BASE.term(response));
     }

@@ -7,7 +7,7 @@ import java.math.BigInteger;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
-/** Exponents: the numbers below the order of the group. */
+/** Scalars (exponents) of the Ed25519 group: the numbers below its order. */
 public final class Scalars {
     public static final BigInteger ORDER =
             BigInteger.ONE

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Checks the second and third round of a group whose certificates are known, and puts its public
- * parameters together.
+ * The trustees' distributed key generation (Pedersen). Given their certificates from round 1, it
+ * checks rounds 2 and 3, and assembles the group's public parameters.
  */
 public record Ceremony(int threshold, List<Certificate> certificates) {
 
@@ -85,7 +85,7 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
         return "certs_sig|" + json.set("coefexps", Messages.texts(coefficients));
     }
 
-    /** The public key of a trustee's share. */
+    /** Verifies and returns the public key of a trustee's share. */
     Point key(int index, JsonNode json, List<List<Point>> polynomials) {
         Point key = ProvenKey.check(json);
         new SignedMessage(key.toString(), Proof.read(json.path("signature")))

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The keys with which a trustee signs and receives messages: the first round. */
+/** A trustee's public signing and encryption keys, sent in round 1 of key generation. */
 public final class Certificate {
     private final SignedMessage signed;
     private final Point verification;

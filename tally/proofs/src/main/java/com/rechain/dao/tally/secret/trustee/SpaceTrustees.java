@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The group that holds the key of an election together with the server.
- *
- * @param keys the public keys of the shares
+ * A space's group of trustees, who hold a secret vote's key together with the server.
+ * @param threshold how many of them are needed to decrypt
+ * @param keys the public keys of their shares
  */
 public record SpaceTrustees(int threshold, List<Point> keys, List<Certificate> certificates) {
 

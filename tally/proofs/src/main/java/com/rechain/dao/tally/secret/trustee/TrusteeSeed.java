@@ -23,7 +23,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The 22 characters that a trustee keeps, and the trustee's part in each round. */
+/** A trustee's 22-character secret, and the key generation messages derived from it. */
 public record TrusteeSeed(String text) {
 
     public static TrusteeSeed random() {
@@ -79,7 +79,7 @@ public record TrusteeSeed(String text) {
         return share(ceremony, index, polynomials, Messages.object());
     }
 
-    /** The same, with the key of the log signed and encrypted beside the share. */
+    /** Round 3, also storing the log key's fingerprint, signed and encrypted, with the share. */
     public JsonNode share(
             Ceremony ceremony, int index, List<JsonNode> polynomials, Fingerprint logKey) {
         return share(
@@ -111,7 +111,7 @@ public record TrusteeSeed(String text) {
                 .set("public_key", key);
     }
 
-    /** The secret of the share, from the {@code private_key} of the third round. */
+    /** Decrypts the trustee's secret share from the {@code private_key} of round 3. */
     public BigInteger open(String privateKey) {
         return receive(Point.of(signing()), privateKey, "decryption_key");
     }

@@ -96,7 +96,7 @@ public record Trustees(List<Group> groups) {
         return groups.stream().allMatch(group -> group.among(owners).size() == group.threshold());
     }
 
-    /** Each total times the base point. */
+    /** Combines the partial decryptions. Returns each total times the base point. */
     public List<Point> decrypt(EncryptedTally tally, Map<Integer, PartialDecryption> parts) {
         BrokenException.unless(areEnough(parts.keySet()), "too few trustees have decrypted");
         List<Point> totals =

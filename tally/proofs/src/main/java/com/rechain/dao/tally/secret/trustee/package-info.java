@@ -1,7 +1,6 @@
 /**
- * The holders of the key: the server alone, or with a group of which some are enough (Pedersen).
- * The members of a group make its key together in three rounds, and none of them ever has all of
- * it.
+ * The trustees who hold a secret vote's key: the server alone, or with a threshold group
+ * (Pedersen). A group generates its key in three rounds, and no member ever has all of it.
  */
 @NullMarked
 package com.rechain.dao.tally.secret.trustee;

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.ZipFile;
 
-/** Reads the files of an archive. Whatever cannot be read is an {@link UnreadableException}. */
+/** Reads the files of a vote's or meeting's archive; throws {@link UnreadableException}. */
 public final class Archive {
     private static final int PROGRESS_EVERY = 100_000;
 
@@ -59,7 +59,7 @@ public final class Archive {
         return contents.isOfMeeting();
     }
 
-    /** The votes whose archives are within this one. */
+    /** The ids of the votes whose archives are nested in this meeting's archive. */
     public Set<UUID> votes() {
         return contents.votes();
     }
@@ -138,9 +138,7 @@ public final class Archive {
         }
     }
 
-    /**
-     * Parses a JSON object, and adds a discrepancy unless it matches the named {@link Forms form}.
-     */
+    /** Parses a JSON object, and reports a discrepancy unless it fits its {@link Forms schema}. */
     public JsonNode json(String form, String text) {
         return Forms.read(form, text, findings);
     }

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Finds the files of an archive: as it was downloaded, unpacked, or packed again in a folder. */
+/** Finds an archive's files, in the original ZIP, an unpacked folder, or a repacked ZIP. */
 final class ArchiveContents {
     private static final int MAX_FILES = 1_000;
     private static final short UNICODE_PATH = 0x7075;
 
-    /** The name in that field follows a version and a checksum. */
+    /** In the ZIP extra field "Unicode Path", the name follows a version and a checksum. */
     private static final int NAME_OFFSET = 5;
 
     private static final Set<String> NAMES =

@@ -56,9 +56,8 @@ public final class BallotsCheck {
     }
 
     /**
-     * Reads the ballots twice: the weight of one depends on who else has voted.
-     *
-     * @param sought the hashes that {@link #counts} is asked about
+     * Checks all ballots. It reads them twice, because delegated weight depends on who has voted.
+     * @param sought the hashes of the user's receipts, for later calls of {@link #counts}
      */
     public void run(Archive archive, List<String> sought) {
         missing.addAll(sought);
@@ -101,7 +100,7 @@ public final class BallotsCheck {
         recount(Optional.empty());
     }
 
-    /** The same with the attendance, if the vote is of a meeting. */
+    /** Decides the vote again, with the attendance if the vote belongs to a meeting. */
     public void recount(Optional<Present> attendance) {
         Eligibility eligible =
                 holders.addTo(
@@ -130,7 +129,7 @@ public final class BallotsCheck {
         return revisions.getOrDefault(voterId, 0);
     }
 
-    /** Whether one of the sought ballots counts. */
+    /** Whether the ballot with this hash, which was passed to {@link #run}, is counted. */
     boolean counts(String hash) {
         return !missing.contains(hash);
     }

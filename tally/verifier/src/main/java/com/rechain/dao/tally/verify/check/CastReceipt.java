@@ -8,9 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A receipt, with the proxy holder who has cast its ballot.
- *
- * @param fields without the holder
+ * A ballot's receipt, and the proxy holder who cast the ballot, if any.
+ * @param fields the receipt without the proxy holder
  * @param holderId null for a voter's own ballot
  */
 record CastReceipt(ReceiptFields fields, @Nullable UUID holderId) {

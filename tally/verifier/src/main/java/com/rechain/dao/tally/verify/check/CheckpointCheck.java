@@ -44,7 +44,7 @@ public final class CheckpointCheck {
         return signerOf(note);
     }
 
-    /** The same for another checkpoint. */
+    /** The fingerprint of the archive's key that signed another checkpoint, if any. */
     public Optional<Fingerprint> signerOf(SignedNote other) {
         return signer(other, keys).map(NoteKey::fingerprint);
     }
@@ -66,8 +66,8 @@ public final class CheckpointCheck {
     }
 
     /**
-     * @param trusted keys of the log that the reader got elsewhere; none to take those of the
-     *     archive
+     * Checks the checkpoint's signatures.
+     * @param trusted log keys that the user supplied; if empty, the archive's keys are used
      * @param witnesses each of them must have cosigned
      */
     public void signatures(List<NoteKey> trusted, List<NoteKey> witnesses) {

@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks the electorate against its root, and finds the weight that each ballot must have. */
+/** Checks the electorate against its Merkle root, and computes each ballot's weight. */
 public final class ElectorateCheck {
     private final Findings findings;
     private final Map<UUID, BigInteger> weights = new HashMap<>();
@@ -38,7 +38,7 @@ public final class ElectorateCheck {
     private final MerkleTree tree = new MerkleTree();
     private final Rules rules;
 
-    /** The ids of the last leaves, which are those of the invitees. */
+    /** The ids of the last Merkle leaves read. Invitees are always listed last. */
     private final Deque<UUID> lastLeaves = new ArrayDeque<>();
 
     /** The delegates without own weight; empty if the log counts them as voters. */
@@ -51,9 +51,7 @@ public final class ElectorateCheck {
     /** The delegated weight that an entry claims, and the flows that were read for it. */
     private record Delegate(BigInteger received, String sourcesRoot, MerkleTree sources) {}
 
-    /**
-     * @param via the owner and all earlier delegates; the ballot of any of them takes it back
-     */
+    /** @param via the owner and all earlier delegates; if one votes, the target loses the weight */
     private record DelegatedWeight(List<UUID> via, UUID target, BigInteger amount) {}
 
     private ElectorateCheck(Rules rules, RecordCheck records, Findings findings) {
@@ -85,7 +83,7 @@ public final class ElectorateCheck {
         return HexFormat.of().formatHex(tree.root());
     }
 
-    /** The weight of a voter with all that was delegated; empty if the voter may not vote. */
+    /** A voter's own plus delegated weight; empty if the voter is not in the electorate. */
     Optional<BigInteger> frozenWeight(UUID voterId) {
         return Optional.ofNullable(weights.get(voterId));
     }
@@ -116,7 +114,7 @@ public final class ElectorateCheck {
                 .toList();
     }
 
-    /** For each delegate, the weight that the ballots of {@code voters} have taken back. */
+    /** For each delegate, the weight lost because its owner or an earlier delegate voted. */
     Map<UUID, BigInteger> takenBack(Set<UUID> voters) {
         return flows.stream()
                 .filter(flow -> flow.via().stream().anyMatch(voters::contains))
@@ -242,11 +240,11 @@ public final class ElectorateCheck {
                 .collect(Collectors.toMap(by, DelegatedWeight::amount, BigInteger::add));
     }
 
-    /** An invited person votes with the account that has accepted the invitation. */
+    /** Moves each admitted invitee's weight to the account that accepted the invitation. */
     private void admit(RecordCheck records) {
         boolean areMarked = !records.field(VoteRecord.Kind.ELECTORATE, "invitees").isMissingNode();
         Set<UUID> open = new HashSet<>(areMarked ? lastLeaves : weights.keySet());
-        // The ballot of the admitted account would not take a delegated weight back.
+        // An invitee must not have delegated: the new account's ballot could not reclaim it.
         flows.forEach(flow -> flow.via().forEach(open::remove));
         findings.require(
                 invitees == 0 || rules.inviteesEligible(),

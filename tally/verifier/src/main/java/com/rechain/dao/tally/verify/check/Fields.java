@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Reads JSON and its fields. Throws {@link IllegalArgumentException} for another form. */
+/** Reads JSON and its fields; throws {@link IllegalArgumentException} if malformed. */
 public final class Fields {
     private Fields() {}
 
@@ -67,7 +67,7 @@ public final class Fields {
         return texts(object, name).stream().map(UUID::fromString).toList();
     }
 
-    /** Runs a check that reads fields of records, and names their file if one has another form. */
+    /** Runs a check on log records, and reports a malformed field as an unreadable file. */
     public static <T> T ofRecords(Supplier<T> check) {
         try {
             return check.get();

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * Prints and counts the discrepancies, keeps what an archive cannot prove, and prints the progress.
- */
+/** The verifier's output: prints and counts discrepancies, collects caveats, shows progress. */
 public final class Findings {
     private final PrintStream out;
     private final PrintStream progress;
@@ -45,7 +43,7 @@ public final class Findings {
         limits.add(text(clause, values));
     }
 
-    /** Adds a sentence to the verdict, once: a fact that its reader must not miss. */
+    /** Adds a warning to the verdict. Duplicates are dropped. */
     public void caveat(String sentence) {
         caveats.add(sentence);
     }

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a JSON object of an archive has only the fields and values that {@code
- * archive-forms.json} lists. The browser's verifier reads the same list, which {@code
- * docs/formats/archive.md} explains.
+ * A small schema validator: checks that a JSON object in an archive has only the fields and values
+ * of its "form" in {@code archive-forms.json}. The browser's verifier reads the same file, which
+ * {@code docs/formats/archive.md} explains.
  */
 public final class Forms {
 
@@ -55,7 +55,7 @@ public final class Forms {
         }
     }
 
-    /** Reads a file or a line, such as a {@code leaf} or a {@code ballot}. */
+    /** Parses a file or a line, and validates it against a form such as {@code ballot}. */
     public static JsonNode read(String form, String text, Findings findings) {
         JsonNode value = Fields.json(text);
         report(form, named("$" + form).misfit(value), findings);

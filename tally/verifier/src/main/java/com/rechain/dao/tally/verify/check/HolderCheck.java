@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Checks the ballots that proxy holders cast for givers. The proxy holder must have the giver's
- * whole weight, and must have voted before any ballot of the giver.
+ * Checks the ballots that proxy holders cast for the members they represent ("givers"). The proxy
+ * holder must have the giver's whole weight, and must have voted before the giver did. A "label" is
+ * the log record that names a ballot's voter.
  */
 final class HolderCheck {
     private final ShownVote vote;
@@ -37,7 +38,7 @@ final class HolderCheck {
         this.findings = findings;
     }
 
-    /** Checks the labels against the flows. It must run before any receipt is taken. */
+    /** Checks the labels against the delegations. Call it before {@link #add}. */
     void checkLabels(RecordCheck records) {
         if (labels.isEmpty()) {
             return;

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The labels of the ballots that proxy holders have cast for givers, replaced ones included. */
+/**
+ * Collects the log's record ("label") of each ballot that a proxy holder cast, including replaced
+ * ballots, by the represented member ("giver").
+ */
 final class HolderLabels {
     private final Map<UUID, List<Label>> byGiver = new HashMap<>();
 

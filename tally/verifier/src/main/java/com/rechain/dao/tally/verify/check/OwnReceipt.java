@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A receipt that a voter has kept, with its signature if the file has one. */
+/** A receipt that a voter passes to the verifier, to check that the ballot was counted. */
 public final class OwnReceipt {
     private final CastReceipt receipt;
     private final @Nullable String signature;
@@ -39,7 +39,7 @@ public final class OwnReceipt {
                 Fingerprint.parse(file.path("keyFingerprint").asText()));
     }
 
-    /** Whether an answer of the platform is a whole receipt for this secret ballot. */
+    /** Whether the platform's response is a valid receipt for this secret ballot. */
     public static boolean isOf(JsonNode answer, UUID proposalId, EncryptedChoice choice) {
         try {
             ReceiptFields fields = ReceiptFields.of(answer);

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Checks the tellers' sheet, and that exactly its rows are the ballots after the end. */
+/**
+ * Checks the tellers' record of paper ballots (the "sheet"), and that its rows are exactly the
+ * ballots logged after the vote's end. An "urn" sheet has only totals.
+ */
 final class PaperCheck {
 
     private final ShownVote vote;
@@ -51,14 +54,12 @@ final class PaperCheck {
         return urn.isPresent() && has(voterId);
     }
 
-    /** The ballots of the sheet that have weight. */
+    /** The number and weight of the paper ballots, without those of weight 0. */
     Count cast() {
         return cast;
     }
 
-    /**
-     * Checks a ballot, on paper or not, against the sheet. {@code number} is its entry's number.
-     */
+    /** Checks any ballot against the sheet. {@code number} is its index in the vote's entries. */
     void add(RecordedBallot ballot, boolean isFirstOwn, int number, BigInteger weight) {
         UUID voterId = ballot.voterId();
         if (!has(voterId)) {
@@ -79,7 +80,7 @@ final class PaperCheck {
         cast = weight.signum() > 0 ? cast.plus(Count.ofOne(weight)) : cast;
     }
 
-    /** Returns the urn, if there is one and its totals fit. */
+    /** Runs the final checks, and returns the paper totals if they exist and are valid. */
     Optional<Urn> finish(Set<UUID> voters, Set<UUID> byHolders) {
         findings.require(voters.containsAll(rows.keySet()), "A row of the sheet was not counted.");
         findings.require(

@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a receipt.
- *
+ * The parsed fields of a ballot's receipt.
  * @param signature null unless a wallet has signed the ballot
- * @param hash the hash that it names
- * @param isPlain whether it has the fields of a receipt and nothing else
+ * @param hash the ballot hash that the receipt states
+ * @param isPlain whether it has no unknown fields, and its hashes and nonce are hexadecimal
  */
 public record ReceiptFields(
         RecordedBallot ballot,

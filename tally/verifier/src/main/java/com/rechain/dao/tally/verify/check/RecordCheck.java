@@ -20,7 +20,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Compares the vote as it is shown with its records in the log. */
+/** Compares a vote, as the platform shows it, with its records in the public log. */
 public final class RecordCheck {
     private final ShownVote vote;
     private final Findings findings;
@@ -31,8 +31,7 @@ public final class RecordCheck {
 
     /**
      * A record that is in the log.
-     *
-     * @param number its place among the entries of the vote
+     * @param number its index among the vote's log entries
      */
     public record Logged(int number, JsonNode fields) {}
 
@@ -74,7 +73,7 @@ public final class RecordCheck {
         return !all(Kind.PUBLISHED).isEmpty();
     }
 
-    /** Whether the vote passes only because it has the first format of the log. */
+    /** Whether the vote passes only by the weaker checks of the log's older format 1. */
     public boolean reliesOnFormat1() {
         return reliesOnFormat1;
     }
@@ -89,7 +88,7 @@ public final class RecordCheck {
                 || vote.needsFormat2();
     }
 
-    /** Records a limit of the first log format. In a format 2 vote, it is a discrepancy. */
+    /** Reports a claim that format 1 cannot prove. In format 2, that is a discrepancy. */
     void cannotProve(String clause, Object... values) {
         if (findings.require(!isFormat2(), "The archive does not show " + clause + ".", values)) {
             reliesOnFormat1 = true;
@@ -133,7 +132,7 @@ public final class RecordCheck {
         return Math.clamp(field(Kind.ELECTORATE, "weightDecimals").asInt(), 0, 99);
     }
 
-    /** Whether the vote was open at this place among its entries. */
+    /** Whether the vote was open when its entry with this index was logged. */
     boolean isOpenAt(int number) {
         return Stream.of(Kind.ELECTORATE, Kind.SECRET_SETUP)
                         .flatMap(kind -> all(kind).stream())
@@ -141,7 +140,7 @@ public final class RecordCheck {
                 && isBeforeCount(number);
     }
 
-    /** Whether this place among its entries is before the attendance, the totals and the result. */
+    /** Whether the entry with this index precedes the attendance, the totals and the result. */
     boolean isBeforeCount(int number) {
         return Stream.of(Kind.ATTENDED, Kind.SECRET_TALLY, Kind.RESULT)
                 .flatMap(kind -> all(kind).stream())

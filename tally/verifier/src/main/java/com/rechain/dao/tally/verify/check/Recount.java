@@ -122,8 +122,7 @@ final class Recount {
                         "The totals were decrypted, though too few have voted for that.")) {
             records.cannotProve("that decrypting the totals of so few ballots was allowed");
         }
-        // Sums of other ballots are a discrepancy already, and may have more weight than any
-        // decision allows.
+        // Skip sums of other ballots: that is already reported, and their weight may be impossible.
         return sums.filter(found -> found.cast().equals(cast))
                 .map(found ->
                         urn.isPresent()

@@ -11,8 +11,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that each entry without content is a ballot that its own voter has replaced. A label
- * stands before its ballot, so the log itself fixes which entries may stay unopened.
+ * Checks that every log entry whose ballot the archive omits was replaced by its own voter. In the
+ * log, each ballot follows a "label" that names its voter and revision, so the log itself
+ * determines which ballots may be omitted.
  */
 final class RevisionCheck {
     private final VoteEntries entries;
@@ -23,7 +24,7 @@ final class RevisionCheck {
     private final int[] revisions;
     private final int[] unlabelledBefore;
 
-    /** The entry of each voter's last label, and how many labels the voter has. */
+    /** The labels of the voters whose counted ballot has not been seen yet. */
     private final Map<UUID, Labels> unclaimed = new HashMap<>();
 
     /** The entries whose ballots the archive shows. */
@@ -53,7 +54,7 @@ final class RevisionCheck {
         }
     }
 
-    /** Explains the labelled entries. All records must have been read. */
+    /** Marks the labelled entries as accounted for. Call it after all records are read. */
     void explainLabelled(IntPredicate isOpenAt) {
         for (int number = 0; number < voters.length; number++) {
             UUID voterId = voters[number];
@@ -73,7 +74,7 @@ final class RevisionCheck {
         }
     }
 
-    /** Checks that a ballot that counts is the last of its voter. */
+    /** Checks that a counted ballot is its voter's last one in the log. */
     void claim(int number, RecordedBallot ballot) {
         opened.set(number);
         Labels labels = unclaimed.remove(ballot.voterId());
@@ -109,7 +110,10 @@ final class RevisionCheck {
         }
     }
 
-    /** A voter's device trusts the proof of one record, so no record may hide behind a label. */
+    /**
+     * Requires the archive to show every replaced ballot. Otherwise a label could disguise a record
+     * with a second key, which a voter's device would trust.
+     */
     void requireAllOpened() {
         IntStream.range(0, voters.length)
                 .filter(number -> voters[number] != null && !opened.get(number))

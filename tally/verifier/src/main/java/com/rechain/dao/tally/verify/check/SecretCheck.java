@@ -69,7 +69,7 @@ public final class SecretCheck {
         return group;
     }
 
-    /** Checks a ballot that counts with this weight. */
+    /** Checks a counted ballot's credential and weight against its encrypted ballot. */
     void claim(UUID voterId, JsonNode choice, BigInteger weight) {
         PublicData.Counted counted = unclaimed.remove(choice.path(EncryptedChoice.FIELD).asText());
         if (data == null) {
@@ -93,7 +93,7 @@ public final class SecretCheck {
                 weight);
     }
 
-    /** After all ballots are claimed: the decrypted sums, if there are any. */
+    /** Call it after all {@link #claim} calls. Returns the decrypted sums, if there are any. */
     Optional<Sums> finish() {
         findings.require(
                 unclaimed.isEmpty(),

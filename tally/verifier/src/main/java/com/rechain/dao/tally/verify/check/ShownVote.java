@@ -13,8 +13,8 @@ import java.util.UUID;
 
 /**
  * A vote as the platform shows it. The checks compare this with the log.
- *
  * @param outcome the outcome that lists show
+ * @param frame the vote's ids, options, rules and times
  * @param document the certified result, byte for byte
  */
 public record ShownVote(
@@ -38,7 +38,7 @@ public record ShownVote(
         return frame.proposalId();
     }
 
-    /** Whether it has ended without a ballot. An optimistic vote succeeds that way. */
+    /** Whether the vote had no ballots and did not succeed, as an optimistic vote would. */
     public boolean decidesNothing() {
         return Fields.json(document()).at("/cast/ballots").asText().equals("0")
                 && !outcome().equals("SUCCEEDED");

@@ -18,7 +18,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** The entries of one vote in the log, and which of them a record or a ballot has explained. */
+/**
+ * One vote's entries in the public log. An entry is "explained" once the archive has shown its
+ * content. Its "number" counts within the vote, and its "position" within the whole log.
+ */
 public final class VoteEntries {
     private static final Pattern LINE = Pattern.compile("(0|[1-9][0-9]{0,17}) ([0-9a-f]{64})");
 
@@ -97,7 +100,7 @@ public final class VoteEntries {
         return numbers.getOrDefault(hash, -1);
     }
 
-    /** Notes that the content of an entry is known. Returns its number within the vote. */
+    /** Marks an entry as explained, and returns its number; empty if there is no such entry. */
     public OptionalInt explain(String hash) {
         Integer number = numbers.get(hash);
         if (number == null) {

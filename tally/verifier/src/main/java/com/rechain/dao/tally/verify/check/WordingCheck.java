@@ -5,7 +5,7 @@ import com.rechain.dao.tally.record.VoteRecord.Kind;
 import com.rechain.dao.tally.rules.SystemName;
 import java.util.List;
 
-/** Checks that the words of the options, and the fields of the records, fit the kind of vote. */
+/** Checks that the option labels and the log records' fields fit the kind of vote. */
 final class WordingCheck {
 
     /** Voters choose and sign a label, but the count uses its position. */

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Checks a vote of a meeting that was canceled. Its archive has only the files of the log. */
+/** Checks a meeting's canceled vote, whose archive contains only log files. */
 final class CanceledVote {
 
     private CanceledVote() {}
 
-    /** Empty after a discrepancy. */
+    /** Returns the vote's log positions and times; empty after a discrepancy. */
     static Optional<Span> check(
             Archive archive, UUID voteId, UUID meetingId, VoteEntries entries, Findings findings) {
         LoggedRecords records = LoggedRecords.check(archive, voteId, entries, findings);

@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Calculates, for one vote, the weight affected by journal lines that officers entered for other
- * members.
+ * Calculates how much of a vote's weight depends on the check-in desk, that is, on lines that
+ * officers entered in the attendance log ("journal") for other members. A "giver" is a member who
+ * is represented by a proxy holder.
  */
 final class DeskShares {
 
@@ -39,8 +40,8 @@ final class DeskShares {
     private final Set<UUID> givers;
 
     /**
-     * @param atStart the journal that gave the proxies
-     * @param known the journal that gave the attendance
+     * @param atStart the journal when the vote began, which determines the proxies
+     * @param known the journal when the vote was counted, which determines the attendance
      */
     DeskShares(MeetingVote vote, JournalFile atStart, JournalFile known) {
         this.vote = vote;
@@ -58,7 +59,7 @@ final class DeskShares {
         door = last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
     }
 
-    /** Adds the rows of the desk, and returns all members whom they concern. */
+    /** Adds the desk's rows to the statement, and returns all members that they cover. */
     Set<UUID> addTo(Statement statement, Findings findings) {
         Set<UUID> late = changedAfterTheEnd();
         List<Part> parts =
@@ -103,15 +104,15 @@ final class DeskShares {
         return all;
     }
 
-    /** The givers without a ballot whose proxy did not count, because its holder was excluded. */
+    /** The givers without a ballot whose proxy lapsed because its holder was excluded. */
     Set<UUID> ofExcludedHolders() {
         Set<UUID> excluded = Set.copyOf(vote.ids(Kind.ELECTORATE, "excluded"));
         return members.where(id -> hasLapsed(id) && excluded.contains(holders.get(id)));
     }
 
     /**
-     * The members whose own entries, or those of their holder, count without an online ballot. Only
-     * the platform says that they have made them.
+     * The members who count only through a journal line that they or their proxy holder entered,
+     * without an online ballot. Only the platform vouches for such lines.
      */
     Set<UUID> ofOwnEntries(Set<UUID> online) {
         Set<UUID> found =
@@ -119,7 +120,7 @@ final class DeskShares {
                         members.where(id ->
                                 Stream.of(door.get(id), proxies.get(id))
                                         .anyMatch(line -> line != null && line.by().equals(id))));
-        // A standing proxy has no line in the journal.
+        // A standing delegation, made outside the meeting, has no line in the journal.
         givers.stream().filter(id -> !holders.containsKey(id)).forEach(found::add);
         found.removeAll(members.withGivers(online));
         found.removeAll(vote.voters());
@@ -143,7 +144,8 @@ final class DeskShares {
     }
 
     /**
-     * The members without a ballot whose presence or proxy an undo has changed, and their givers.
+     * The members without a ballot of their own whose attendance or proxy was changed by an undo,
+     * and the members whom they represent.
      */
     private Set<UUID> undone() {
         Predicate<JournalFile.Entry> isNoUndo =
@@ -171,7 +173,10 @@ final class DeskShares {
                         && isByOfficer(proxies, id, JournalLine.Kind.PROXY_ENDED));
     }
 
-    /** The members whose weight was not cast, after an officer checked them or their holder. */
+    /**
+     * The members whose weight was not cast, and whom (or whose proxy holder) an officer checked in
+     * or out.
+     */
     private Set<UUID> silent(JournalLine.Kind kind) {
         return members.uncounted(
                 members.withGivers(members.where(id -> isByOfficer(door, id, kind))));
@@ -218,7 +223,7 @@ final class DeskShares {
         return line != null && line.kind() == kind && !line.by().equals(memberId);
     }
 
-    /** Each member's last line of two kinds. */
+    /** Each member's last line of either kind, up to the time {@code until}. */
     private static Map<UUID, JournalLine> last(
             Journal journal, Instant until, JournalLine.Kind one, JournalLine.Kind other) {
         Map<UUID, JournalLine> last = new HashMap<>();

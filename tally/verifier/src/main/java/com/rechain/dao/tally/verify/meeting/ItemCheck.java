@@ -23,11 +23,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the text and the rules of one item from the notice through its amendments to its votes.
+ * Checks that an agenda item's votes use the text and rules of the meeting's notice, as changed by
+ * its amendments.
  */
 final class ItemCheck {
 
-    /** The item as the notice has it; missing for one that was added in the meeting. */
+    /** The item in the notice; a missing node if it was added during the meeting. */
     private final JsonNode noticed;
 
     private final Statements statements;
@@ -43,7 +44,7 @@ final class ItemCheck {
     private boolean isAmended;
     private boolean hasCanceled;
 
-    /** An amendment that has won its vote, and must be the item's next step. */
+    /** An amendment that won its vote. Applying it must be the item's next step. */
     private record Accepted(UUID voteId, String newHash) {}
 
     ItemCheck(JsonNode noticed, Statements statements, Findings findings) {
@@ -56,7 +57,7 @@ final class ItemCheck {
         }
     }
 
-    /** Takes a vote that has a result. */
+    /** Checks a vote with a result: on the motion, an amendment, or a second round. */
     void voted(JsonNode opened, ShownVote vote) {
         requireNoneAccepted();
         if (noticed.isMissingNode()) {

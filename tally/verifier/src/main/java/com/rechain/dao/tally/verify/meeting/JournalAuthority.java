@@ -13,10 +13,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks that each line of a journal was entered by someone who may do so, or follows from a
- * notice.
- *
- * @param notices the notice, and then its corrections
+ * Checks that each line of a meeting's attendance log ("journal") was entered by an authorised
+ * person, or results from the notice or a postponement.
+ * @param notices the meeting's notice, followed by its corrections
  */
 record JournalAuthority(
         JournalFile file, List<JsonNode> notices, Officers officers, Findings findings) {
@@ -84,13 +83,13 @@ record JournalAuthority(
         };
     }
 
-    /** Only its author may undo a line that a member entered for themselves. */
+    /** An officer may undo a line, unless another member entered it for themselves. */
     private boolean mayUndo(JournalLine undo, JournalLine earlier) {
         boolean isOwn = earlier.by().equals(earlier.memberId()) && earlier.confirmedBy() == null;
         return officers.include(undo.by()) && (!isOwn || undo.by().equals(earlier.by()));
     }
 
-    /** Any version of the notice counts: the log does not order corrections against lines. */
+    /** Any version of the notice counts: the log does not show which one applied to a line. */
     private boolean hasBeenOnline() {
         return notices.stream()
                 .map(notice -> Fields.text(notice, "form"))

@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks who has entered the journal's lines, and that each vote has its attendance and proxies.
+ * Checks a meeting's attendance log ("journal"): who entered its lines, and that each vote's
+ * attendance and proxies follow from it.
  */
 final class JournalCheck {
 
@@ -37,9 +38,7 @@ final class JournalCheck {
     private final Statements statements;
     private final Findings findings;
 
-    /**
-     * @param notices the notice, and then its corrections
-     */
+    /** @param notices the meeting's notice, followed by its corrections */
     JournalCheck(
             Archive archive, List<JsonNode> notices, Statements statements, Findings findings) {
         List<JournalFile.Entry> entries = new ArrayList<>();
@@ -96,7 +95,7 @@ final class JournalCheck {
         if (!isPostal()) {
             checkVoters(vote, atEnd, in);
         }
-        // A postponement does not correct the votes before it.
+        // A postponement after the vote undoes lines, but is no correction of that vote.
         Journal journal =
                 file.journal(entry -> !entry.postponed() || !entry.line().at().isAfter(vote.end()));
         if (!in.equals(journal.inDuring(vote.start(), vote.end()))
@@ -110,7 +109,7 @@ final class JournalCheck {
                                 .add(new DeskShares(vote, atStart, atEnd)));
     }
 
-    /** The journal prefix that a record used. It must include every line entered by then. */
+    /** Returns the journal prefix that a record used, and checks that it omits no earlier line. */
     private JournalFile known(MeetingVote vote, Kind kind, Instant until) {
         int named = vote.records().field(kind, "journalLines").asInt(-1);
         int size = Math.clamp(named, 0, file.size());
@@ -157,7 +156,10 @@ final class JournalCheck {
         });
     }
 
-    /** After a member's own ballot, their arrival can be undone or a departure be dated back. */
+    /**
+     * Checks that each ballot was cast by a checked-in person. For online ballots, it ignores
+     * undone arrivals and backdated departures, which may have been entered after the ballot.
+     */
     private void checkVoters(MeetingVote vote, JournalFile known, Set<UUID> in) {
         Set<UUID> onPaper = Set.copyOf(vote.ids(Kind.PAPER, "voters"));
         Instant from = vote.start().minus(CLOCK_ERROR);

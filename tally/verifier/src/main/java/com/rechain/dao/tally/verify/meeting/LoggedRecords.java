@@ -16,10 +16,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** The records of a meeting or of a canceled vote, in the order of the log. */
+/**
+ * The public log's records of a meeting or of a canceled vote, in log order.
+ * @param positions each record's position in the whole log
+ */
 record LoggedRecords(List<JsonNode> all, List<Long> positions) {
 
-    /** Checks that the records, and the ballots behind their labels, are all entries of this id. */
+    /** Reads the records, and checks that they and their ballots cover all entries of this id. */
     static LoggedRecords check(Archive archive, UUID id, VoteEntries entries, Findings findings) {
         SortedMap<Integer, JsonNode> records = new TreeMap<>();
         archive.eachLine(
@@ -61,7 +64,7 @@ record LoggedRecords(List<JsonNode> all, List<Long> positions) {
         return of(kind).stream().findFirst().map(all::indexOf).map(positions::get);
     }
 
-    /** Whether the first record is of this kind, and no other is. */
+    /** Whether the first record is the only one of this kind. */
     boolean beginWith(Kind kind) {
         return of(kind).size() == 1 && is(all.getFirst(), kind);
     }

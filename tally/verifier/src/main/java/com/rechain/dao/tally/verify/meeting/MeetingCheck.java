@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** Checks the archive of a meeting: its records, and each vote that the log says was opened. */
+/** Checks a meeting's archive: its log records, and each vote that they say was opened. */
 public final class MeetingCheck {
 
     static final List<Kind> KINDS =
@@ -59,7 +59,7 @@ public final class MeetingCheck {
     }
 
     /**
-     * @param statements those that {@code votes} begins, and that this check completes
+     * @param statements the votes' summaries, which {@code votes} creates and this check extends
      */
     public MeetingCheck(
             Archive archive,
@@ -89,7 +89,7 @@ public final class MeetingCheck {
                 });
     }
 
-    /** Returns the entries of the meeting and of each vote, by their ids. */
+    /** Runs all checks, and returns the log entries of the meeting and of each vote, by id. */
     public Map<UUID, VoteEntries> run() {
         LoggedRecords records =
                 LoggedRecords.check(archive, meetingId, entriesOf(archive, meetingId), findings);
@@ -159,7 +159,7 @@ public final class MeetingCheck {
         }
     }
 
-    /** No vote before a correction has decided anything, so its items begin anew. */
+    /** Resets the items to this notice's agenda. No vote before a correction decided anything. */
     private void takeAgenda(JsonNode notice) {
         items.clear();
         for (JsonNode item : notice.path("items")) {
@@ -182,7 +182,7 @@ public final class MeetingCheck {
         decided.put(vote.shown().id(), vote.shown().title());
     }
 
-    /** Empty for a vote that was canceled, or cannot be compared with the meeting. */
+    /** Checks a vote's nested archive; empty if it was canceled, is missing or does not belong. */
     private Optional<MeetingVote> open(UUID voteId) {
         boolean isThere =
                 findings.require(

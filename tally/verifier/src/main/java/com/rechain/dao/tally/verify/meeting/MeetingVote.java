@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A vote of a meeting, whose exclusions, proxies and attendance are checked against its own
- * archive.
- *
+ * A vote held in a meeting. Checks its exclusions, proxies and attendance, using only the vote's
+ * own archive.
  * @param own each voter's own weight
- * @param invitees the voters who were only invited at the start
- * @param voters all who have a ballot
+ * @param invitees the voters who were invited but not yet members at the start
+ * @param flows the weight delegated to proxy holders
+ * @param voters the members who have a ballot
  */
 public record MeetingVote(
         ShownVote shown,
@@ -37,7 +37,7 @@ public record MeetingVote(
         List<Flow> flows,
         Set<UUID> voters) {
 
-    /** Empty for an ordinary vote, which may then have nothing of a meeting. */
+    /** Runs the checks. Empty for a vote outside a meeting, which must have no meeting data. */
     public static Optional<MeetingVote> check(
             ShownVote shown,
             RecordCheck records,
@@ -75,7 +75,7 @@ public record MeetingVote(
         return Attendance.of(own, flows, Set.copyOf(ids(Kind.ATTENDED, "inPerson")));
     }
 
-    /** The people who cast a ballot, for themselves or for a giver. */
+    /** The people who cast a ballot, for themselves or as a proxy holder. */
     Set<UUID> senders() {
         return voters.stream()
                 .map(id -> records.castBy().getOrDefault(id, id))
@@ -86,7 +86,7 @@ public record MeetingVote(
         return voters.contains(memberId) && !records.castBy().containsKey(memberId);
     }
 
-    /** Present if the vote was entered afterwards. */
+    /** When a paper vote was really held; present only if it was entered afterwards. */
     Optional<Instant> heldAt() {
         return Optional.of(records.field(Kind.PUBLISHED, "heldAt"))
                 .filter(field -> !field.isMissingNode())

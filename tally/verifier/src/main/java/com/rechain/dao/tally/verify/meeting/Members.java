@@ -10,14 +10,14 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Finds and weighs groups of members in a vote of a meeting. */
+/** Selects groups of members in a meeting's vote, and sums their weight. */
 record Members(MeetingVote vote) {
 
     Set<UUID> where(Predicate<UUID> isMeant) {
         return vote.own().keySet().stream().filter(isMeant).collect(Collectors.toSet());
     }
 
-    /** These people, and those without a ballot whose proxy they hold. */
+    /** These people, plus the members they represent by proxy who have no ballot. */
     Set<UUID> withGivers(Collection<UUID> people) {
         Set<UUID> holders = Set.copyOf(people);
         Set<UUID> all = new HashSet<>(holders);

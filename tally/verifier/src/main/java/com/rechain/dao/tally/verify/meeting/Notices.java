@@ -5,7 +5,7 @@ import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
 import java.util.stream.Stream;
 
-/** Checks the corrections of a notice. Each is a whole notice, which replaces the one before it. */
+/** Checks corrections of a meeting's notice. Each replaces the previous notice in full. */
 final class Notices {
 
     private Notices() {}

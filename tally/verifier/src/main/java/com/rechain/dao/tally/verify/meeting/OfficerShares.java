@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Says how much of a meeting's vote rests on the platform, on the tellers and on the desk. */
+/**
+ * Reports how much of a meeting vote's weight cannot be proved, and so depends on trusting the
+ * platform, the tellers (paper ballots) or the check-in desk (attendance and proxies).
+ */
 public final class OfficerShares {
 
     private final MeetingVote vote;
@@ -40,7 +43,7 @@ public final class OfficerShares {
         removed = members.withGivers(rows);
     }
 
-    /** Adds the rows for a vote that is checked without its meeting. */
+    /** Adds the statement's rows for a vote that is checked without its meeting's archive. */
     public void addWithoutJournal() {
         addBallots(Set.of());
         statement.add("On the desk's word", "Only the archive of the whole meeting shows this.");
@@ -122,7 +125,7 @@ public final class OfficerShares {
         return !vote.shown().frame().endsAt().isBefore(vote.shown().frame().scheduledEndsAt());
     }
 
-    /** Returns the share of the excluded themselves, as far as the log has it. */
+    /** Adds the row of excluded members, and returns their own share as far as it is logged. */
     private Share addExcluded(Share givers) {
         int count = vote.ids(Kind.ELECTORATE, "excluded").size();
         if (count == 0) {

@@ -10,10 +10,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The officers of a meeting from one of its steps on. The log does not order later changes against
- * the acts within a vote, so later officers count for these too.
- *
- * @param named the records that name officers, beginning with the one in force
+ * A meeting's officers (chair, secretary, tellers) from one step onwards. Later officers are
+ * included, because the log does not show whether they were appointed before or after an action
+ * within a vote.
+ * @param named the log records that name officers, beginning with the current one
  */
 record Officers(List<JsonNode> named) {
 
@@ -32,7 +32,7 @@ record Officers(List<JsonNode> named) {
         return new Officers(named);
     }
 
-    /** Leaves out the officers whom this record has replaced. */
+    /** Returns the officers from this record onwards, without those that it replaced. */
     Officers from(JsonNode change) {
         return new Officers(named.subList(named.indexOf(change), named.size()));
     }
@@ -45,7 +45,7 @@ record Officers(List<JsonNode> named) {
         return !named.isEmpty() && isByChair(record, named.getFirst());
     }
 
-    /** Checks who has moved the end of a vote, and who has signed its sheet. */
+    /** Checks that a chair moved the vote's end, and that officers handled its paper ballots. */
     void check(MeetingVote vote, Findings findings) {
         for (Logged move : vote.records().all(Kind.END_MOVED)) {
             findings.require(

@@ -19,16 +19,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Replays the steps of a meeting and the ends of its votes in {@link MeetingOrder}. */
+/** Checks the order of a meeting's steps by replaying them in {@link MeetingOrder}. */
 final class OrderCheck {
 
     /**
-     * A vote's places in the log, and its times.
-     *
+     * A vote's positions in the public log, and its times.
      * @param published the position of its first entry
-     * @param frozen that of its electorate
-     * @param ended that of its result or cancellation
-     * @param isCurrent false if a version logged it that did not keep this order across shards
+     * @param frozen the position of its electorate
+     * @param ended the position of its result or cancellation
+     * @param heldAt when it was held, if it was on paper and entered afterwards
+     * @param isCurrent false if an older version logged it, which did not keep the order across
+     * shards
      */
     record Span(
             long published,
@@ -73,7 +74,7 @@ final class OrderCheck {
         this.findings = findings;
     }
 
-    /** Takes records that begin with the notice, and the votes that could be read. */
+    /** Runs the check. The records must begin with the notice; unreadable votes are skipped. */
     static void run(LoggedRecords records, Map<UUID, Span> votes, Findings findings) {
         OrderCheck check = new OrderCheck(findings);
         long noticed = records.positions().getFirst();
@@ -133,7 +134,7 @@ final class OrderCheck {
         }
         Span decided = lastDecided.get(itemId);
         if (decided != null) {
-            // Officers note the time of a vote on paper to the minute.
+            // Officers record a paper vote's time only to the minute, so allow one minute more.
             Instant start =
                     vote.heldAt()
                             .map(at -> at.plus(JournalCheck.CLOCK_ERROR))

@@ -17,10 +17,10 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Marks a vote whose voters or weights are not those of the meeting's earlier votes. */
+/** Adds a remark to a vote whose voters or weights differ from the meeting's earlier votes. */
 final class RegisterCheck {
 
-    /** Invitees have new ids in each vote, so they are added up under this one. */
+    /** Invitees get new ids in each vote, so their amounts are summed under this id. */
     private static final UUID INVITEES = new UUID(0, 0);
 
     private final LastKnown heads = new LastKnown();
@@ -48,7 +48,7 @@ final class RegisterCheck {
         hash = logged;
     }
 
-    /** Compares a weighted vote with each before it, in both directions. */
+    /** Whether this vote and an earlier one disagree about the weight of excluded members. */
     private boolean contradictsExcludedWeights(MeetingVote vote) {
         boolean contradicts =
                 weighted.stream()
@@ -66,7 +66,8 @@ final class RegisterCheck {
     }
 
     /**
-     * Compares the weight that one vote gives another's excluded members with their logged weight.
+     * Compares the weight of the members that {@code excluding} excludes: as {@code one} has it,
+     * with the total that {@code excluding} logged. Returns 0 if none was logged.
      */
     private static int compare(MeetingVote one, MeetingVote excluding) {
         JsonNode logged = excluding.records().field(Kind.ELECTORATE, "excludedWeight");
@@ -82,15 +83,15 @@ final class RegisterCheck {
         return Set.copyOf(vote.ids(Kind.ELECTORATE, "excluded"));
     }
 
-    /** An amount for each voter, from the last vote that has not excluded the voter. */
+    /** Each voter's weight or head count, from the last vote that did not exclude the voter. */
     private static final class LastKnown {
         private final Map<UUID, BigInteger> amounts = new HashMap<>();
         private @Nullable Set<UUID> alwaysExcluded;
 
         /**
-         * Returns whether a known amount has changed.
-         *
-         * @param isSameRegister whether new voters can only be invitees who have accepted
+         * Stores this vote's amounts, and returns whether a known one has changed.
+         * @param isSameRegister whether the member list's hash is unchanged, so that new voters can
+         * only be invitees who have accepted
          */
         boolean update(MeetingVote vote, UnaryOperator<BigInteger> amount, boolean isSameRegister) {
             Map<UUID, BigInteger> before = Map.copyOf(amounts);
@@ -117,7 +118,8 @@ final class RegisterCheck {
                     comparable.merge(INVITEES, comparable.remove(id), BigInteger::add);
                 }
             }
-            // An invitee who has accepted and is excluded at once leaves the invitees' sum unseen.
+            // An invitee who accepts and is then excluded lowers the invitees' sum by an unknown
+            // amount.
             excluded.removeAll(before.keySet());
             BigInteger invited = before.get(INVITEES);
             if (isSameRegister && invited != null && !excluded.isEmpty()) {

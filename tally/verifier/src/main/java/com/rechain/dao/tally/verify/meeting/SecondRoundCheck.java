@@ -12,7 +12,7 @@ import com.rechain.dao.tally.verify.check.ShownVote;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Checks that a second round asks what the first has left open, under the same rules. */
+/** Checks that a second round has the candidates, seats and rules that the first requires. */
 final class SecondRoundCheck {
 
     private SecondRoundCheck() {}
@@ -60,7 +60,7 @@ final class SecondRoundCheck {
                         .toList();
     }
 
-    /** The first round's rules for the seats that are still open. Nothing else may differ. */
+    /** The expected rules: the first round's, adjusted to the seats that are still open. */
     private static JsonNode rulesAfter(Rules first, JsonNode result) {
         ObjectNode json = first.toJson();
         if (first.method() instanceof Method.Electing election) {

@@ -14,7 +14,8 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Checks that a vote keeps to the terms of the notice, which also bind amendments and added items.
+ * Checks that a vote keeps to the terms in the meeting's notice: space, times, paper ballots and
+ * proxy limit. They also apply to amendments and added items.
  */
 record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
 

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads the weights of a column. All of them together tell whether a point or a comma is the
- * decimal mark.
+ * Parses a CSV column of weights, and infers from all rows whether the decimal mark is a point or a
+ * comma.
  */
 final class Amounts {
     private static final Pattern WITH_POINT =

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pairs the people of a register with those of a vote: by id, then by e-mail address, then by name.
+ * Matches the user's member list ("register") with a vote's voters, by id, then e-mail address,
+ * then name, and finds the differences.
  */
 final class Comparison {
     private final Roll roll;
@@ -37,9 +38,7 @@ final class Comparison {
      */
     record Difference(@Nullable Person listed, @Nullable Voter voter) {}
 
-    /**
-     * @param names the platform's names and addresses, by id
-     */
+    /** @param names the platform's names and e-mail addresses, by id */
     static List<Difference> of(List<Person> register, Roll roll, Map<String, Person> names) {
         return new Comparison(register, roll, names).run();
     }
@@ -47,7 +46,7 @@ final class Comparison {
     private List<Difference> run() {
         pair(Person::id, Voter::id);
         pair(Person::id, Voter::wallet);
-        // Another account under the same name must not pass for a member whose id is known.
+        // Match by e-mail or name only without an id, or a namesake could pass for the member.
         pair(
                 person -> person.id().isEmpty() ? person.email() : "",
                 voter -> known(voter, Person::email));

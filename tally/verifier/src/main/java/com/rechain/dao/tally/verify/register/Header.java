@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The row of a list that names its columns. */
+/** The header row of a CSV list of people. It finds columns by headings in several languages. */
 record Header(Csv.Row row) {
 
     /** The meanings of columns, each with its headings. The first heading wins over the others. */
@@ -30,7 +30,7 @@ record Header(Csv.Row row) {
         }
     }
 
-    /** How many columns it names; 0 if none of them is about a person. */
+    /** The number of recognised columns; 0 if none of them identifies a person. */
     long score() {
         List<Column> known =
                 Stream.of(Column.values()).filter(column -> !candidates(column).isEmpty()).toList();

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Reads a list of people: a register, or a list of names from the platform. */
+/** Reads a CSV list of people: the user's member list, or the platform's list of names. */
 final class PeopleFile {
     private static final int MAX_BYTES = 256 << 20;
     private static final int HEADER_WITHIN = 20;

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the voters of an archive with a register, and writes the list of who has voted. */
+/** Compares an archive's voters with the user's member list ("register"), and exports them. */
 public final class RegisterCheck {
     private final List<Person> register;
     private final Map<String, Person> names = new HashMap<>();
@@ -30,8 +30,7 @@ public final class RegisterCheck {
     }
 
     /**
-     * Reads the lists at once, so that a mistake in them shows before a long check.
-     *
+     * Reads the lists immediately, so that a mistake in them shows before a long check.
      * @param nameFile a list with ids and names
      * @param voterFile the file to write
      */

@@ -21,9 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The people of a vote, from an archive that has passed its checks.
- *
- * @param countsHeads whether every member has one vote, whatever the register says
+ * A vote's voter roll: who could vote, and who did. Read from a verified archive.
+ * @param countsHeads whether every member has one vote, regardless of weight
  */
 record Roll(UUID voteId, String title, Instant endsAt, boolean countsHeads, List<Voter> voters) {
 

@@ -14,10 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Puts the totals, the thresholds, the outcome and the margin of a result into words. */
+/** Formats a result's totals, thresholds ("bars"), outcome and margin as rows of text. */
 record CountRows(JsonNode result, Rules rules, int decimals) {
 
-    /** From each label to its text, in the order for the reader. */
+    /** Maps each row's label to its text, in display order. */
     Map<String, String> rows(Margin margin) {
         Map<String, String> rows = new LinkedHashMap<>();
         boolean isSealed = result.has("sealed");

@@ -7,12 +7,12 @@ import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.verify.check.Fields;
 import java.math.BigInteger;
 
-/** Adds the thresholds of an election to its result, which has them only as a list of losers. */
+/** Adds an election's thresholds ("bars") to its result, which only lists who missed them. */
 final class ElectionBars {
 
     private ElectionBars() {}
 
-    /** Any other result stays as it is. The added thresholds have nothing that was measured. */
+    /** Returns other results unchanged. The added thresholds have a measured value of 0. */
     static JsonNode addTo(JsonNode result, Rules rules) {
         if (!result.has("election")) {
             return result;

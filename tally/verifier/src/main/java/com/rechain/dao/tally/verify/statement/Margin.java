@@ -20,12 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How close a vote was. If less than the margin is cast differently, added or taken away, the
- * outcome stays the same.
- *
+ * How close a vote was. If less than the margin is cast differently, added or removed, the outcome
+ * stays the same.
  * @param isKnown false for systems in which a ballot does not simply add its weight to totals
- * @param weight null if only the heads of a quorum matter
- * @param members null unless the quorum counts heads
+ * @param weight the margin in weight; null if only the number of voters matters
+ * @param members the margin in voters; null if no threshold counts voters
  */
 public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable BigInteger members) {
 
@@ -55,7 +54,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
                 countsHeads(quorum) ? ofQuorum : null);
     }
 
-    /** A secret vote also loses its result if fewer than {@code leastBallots} are encrypted. */
+    /** Lowers the margin of a secret vote, which needs {@code leastBallots} to be decrypted. */
     Margin withEncrypted(long ballots, Rules rules) {
         long least = rules.provisions().leastBallots();
         if (!isKnown || least <= 1) {
@@ -129,7 +128,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
                 .forEach(bar -> scores.values().forEach(one -> distances.add(distance(bar, one))));
         winners.forEach(winner -> distances.add(scores.getOrDefault(winner, ONE)));
         int emptySeats = Math.max(0, result.at("/election/seats").asInt(1) - winners.size());
-        // A tie for the last place in a second round lets more than two stand for a seat.
+        // A tie can send more than two candidates per seat into the second round.
         boolean hasTie =
                 !result.path("tied").isEmpty() || standing.size() - winners.size() > 2 * emptySeats;
         if (hasTie || (emptySeats > 0 && !result.has("approval"))) {

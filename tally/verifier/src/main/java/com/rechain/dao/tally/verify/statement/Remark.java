@@ -2,7 +2,7 @@ package com.rechain.dao.tally.verify.statement;
 
 import org.jspecify.annotations.Nullable;
 
-/** A fact about a vote that the rules allow, and that its reader must not miss. */
+/** A fact about a vote that breaks no rule, but that the verifier points out to the user. */
 public enum Remark {
     AMENDMENT("This is the vote on an amendment.", null),
     SECOND_ROUND("This is a second round.", null),

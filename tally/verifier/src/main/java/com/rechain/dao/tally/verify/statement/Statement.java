@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The numbers of one vote in a verdict. The checks add what they find, and it is printed if they
- * find no discrepancy.
+ * The verifier's summary of one vote: its numbers, and how much weight rests on trust in the
+ * platform or the officers. The checks add rows; it is printed if there is no discrepancy.
  */
 public final class Statement {
 
@@ -46,7 +46,7 @@ public final class Statement {
         }
     }
 
-    /** Its place among the decided votes of the archive, from 1. */
+    /** The vote's number among the decided votes of the archive, from 1. */
     public int number() {
         return number;
     }
@@ -67,7 +67,7 @@ public final class Statement {
         return result.at("/cast/ballots").asLong();
     }
 
-    /** Whether all have voted who were present or, outside a meeting, who could vote. */
+    /** Whether all the weight present, or outside a meeting all eligible weight, was cast. */
     public boolean haveAllVoted() {
         JsonNode eligible = result.path("eligible");
         return Fields.weight(eligible.has("present") ? eligible.get("present") : eligible, "weight")
@@ -86,7 +86,7 @@ public final class Statement {
         remarks.add(remark);
     }
 
-    /** Takes the weights of the ballots that contracts have signed. Keys have signed the others. */
+    /** Adds the rows on wallet signatures, given the weights of contract wallets' ballots. */
     public void addWallets(List<BigInteger> ofContracts) {
         BigInteger weight = ofContracts.stream().reduce(BigInteger.ZERO, BigInteger::add);
         Share contracts = new Share(weight, ofContracts.size());
@@ -109,12 +109,12 @@ public final class Statement {
         add("On the tellers' word", compared(counted(share, ballots), share));
     }
 
-    /** Adds members whose vote an officer has influenced, or could have. */
+    /** Adds a row for members whose vote an officer has influenced, or could have. */
     public void addMembers(String label, Share share) {
         add(label, compared(members(share), share));
     }
 
-    /** Adds one part of the row before it. */
+    /** Adds an indented sub-row below the previous row. */
     public void addPart(String label, Share share) {
         add("  " + label, members(share));
     }
@@ -146,7 +146,7 @@ public final class Statement {
         return remarks;
     }
 
-    /** The rules state such an amount without its decimals, unless they name an ERC-20 token. */
+    /** Whether a threshold is a fixed weight, whose decimals only a token's rules would state. */
     private boolean hasFixedAmount() {
         JsonNode rules = vote.rules().toJson();
         return !rules.has("token")

@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The statements of all votes in an archive, and their summary for the verdict's last line. */
+/** Holds a {@link Statement} for each vote of an archive, and sums them up for the verdict. */
 public final class Statements {
 
     private final Map<UUID, Statement> votes = new LinkedHashMap<>();
@@ -25,7 +25,7 @@ public final class Statements {
         this.isOfMeeting = isOfMeeting;
     }
 
-    /** Begins with what the vote's own records say. The recount must have confirmed its result. */
+    /** Creates a vote's statement from its log records. The recount must have succeeded. */
     public Statement begin(ShownVote vote, RecordCheck records) {
         Statement statement =
                 new Statement(

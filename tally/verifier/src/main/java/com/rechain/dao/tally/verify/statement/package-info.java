@@ -1,8 +1,9 @@
 /**
- * The numbers of a verdict. A {@link com.rechain.dao.tally.verify.statement.Statement} says what a
- * vote asked and how it ended, and on whose word its weight rests. It compares each such {@link
+ * The summary that the verifier prints for each vote. A {@link
+ * com.rechain.dao.tally.verify.statement.Statement} says what a vote asked, how it ended, and whom
+ * you must trust for each part of its weight. It compares each such {@link
  * com.rechain.dao.tally.verify.statement.Share} with the {@link
- * com.rechain.dao.tally.verify.statement.Margin}. The web app says the same in {@code
+ * com.rechain.dao.tally.verify.statement.Margin}. The web app does the same in {@code
  * audit/statement}, and {@code VerifiersAgreeIT} compares the two.
  */
 @NullMarked

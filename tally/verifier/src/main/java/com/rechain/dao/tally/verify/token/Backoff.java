@@ -4,10 +4,7 @@ import com.rechain.dao.tally.chain.node.NodeException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/**
- * Repeats a call while a node limits its rate, so that a scan of hours does not end at the first
- * 429.
- */
+/** Retries a call to a busy blockchain node, so that a long scan survives an HTTP 429. */
 record Backoff(Pause pause) {
 
     private static final int LONGEST_PAUSE_SECONDS = 32;

@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares each weight and flow with the token's state, and accounts for the rest of the supply. No
- * holder is missing if that rest is too small to give anyone a vote.
+ * Compares each voter's weight and delegate with the ERC-20 token on the chain, and accounts for
+ * the rest of the supply. No holder is missing if that rest is too small for a vote.
  */
 final class BalanceCheck {
 
@@ -41,7 +41,7 @@ final class BalanceCheck {
     /** The sum of the balances of {@link #asked}. */
     private BigInteger found = BigInteger.ZERO;
 
-    /** The part of that sum that gives weight. */
+    /** The sum of the balances of the holders who have a vote. */
     private BigInteger listed = BigInteger.ZERO;
 
     private BigInteger excluded = BigInteger.ZERO;
@@ -113,7 +113,7 @@ final class BalanceCheck {
         scan(new HolderScanner(nodes, contract), first);
         for (int attempt = 1; attempt <= RESCANS && found.compareTo(supply) < 0; attempt++) {
             nodes.preferNext();
-            // A node without old state may have shown no code, and so a later deployment.
+            // A node without old state may have reported too late a deployment, so ask again.
             first = Math.min(first, backoff.call(() -> token.deploymentBlock(vote.block)));
             scan(HolderScanner.again(nodes, contract, attempt), first);
         }

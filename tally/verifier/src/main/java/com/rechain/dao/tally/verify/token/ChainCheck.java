@@ -127,8 +127,8 @@ public final class ChainCheck {
     }
 
     /**
-     * The block, if it was the newest at some time of the vote. At other times a wallet may have
-     * other owners.
+     * Returns the block if it was the newest at some time during the vote. At other times, a
+     * contract wallet may have had other owners.
      */
     private Optional<Block> duringVote(long number, Block latest) {
         Instant from = vote.frame.startsAt().minus(LAG);

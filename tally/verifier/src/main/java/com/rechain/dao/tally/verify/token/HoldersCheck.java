@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that an electorate's leaves and flows are consistent with its token rule. */
+/** Checks that a token vote's voters and delegations obey its rules. It needs no node. */
 final class HoldersCheck {
 
-    /** A leaf, with its own weight and the address to which that flows. */
+    /** A voter's wallet address and own weight, and the delegate's address, if any. */
     record Holder(Address address, BigInteger weight, @Nullable Address delegate) {}
 
     private final TokenRule rule;

@@ -29,15 +29,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Checks that a holder's key has signed each ballot, and collects the ballots of contracts for a
- * node.
+ * Verifies the wallet signature on each ballot of a token vote. Ballots of contract wallets are
+ * only collected, because checking them needs a blockchain node.
  */
 final class SignatureCheck {
 
     /** Recovering keys takes most of the time, so all cores share a batch. */
     private static final int BATCH = 1_024;
 
-    /** A signature that can be of the ballot in either of its types. */
+    /** A signed ballot. The signature may be of the current or the older EIP-712 type. */
     record Signed(UUID voterId, Address voter, TokenBallot ballot, byte[] signature) {}
 
     /** A signature that a contract is said to have accepted at a block. */
@@ -58,7 +58,9 @@ final class SignatureCheck {
             return block;
         }
 
-        /** Asks the contract about the hash of each type, and notes the one that it accepts. */
+        /**
+         * Asks the contract about each type's hash, and records the match; false if there is none.
+         */
         boolean confirm(Predicate<byte[]> accepts) {
             boolean coversTime = signed.ballot().hashes().anyMatch(accepts);
             if (!coversTime && !accepts.test(signed.ballot().withoutToken().hash())) {
@@ -111,8 +113,8 @@ final class SignatureCheck {
     }
 
     /**
-     * The signing of each ballot by the id of its voter, without false signatures of keys. The view
-     * changes when a {@link ChainCheck} confirms the ballots of contracts.
+     * How each ballot was signed, by voter id; ballots with an invalid key signature are omitted.
+     * The view changes when a {@link ChainCheck} confirms the ballots of contracts.
      */
     Map<UUID, Signing> signings() {
         return Collections.unmodifiableMap(signings);

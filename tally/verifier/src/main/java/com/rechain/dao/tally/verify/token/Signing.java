@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.verify.token;
 
-/** Who has signed a ballot, and whether the wallet has shown the time of the balances. */
+/** Whether a key or a contract signed a ballot, and whether it showed the snapshot time. */
 public enum Signing {
     KEY,
     /** A key has signed the older type, which has that time only within a hash. */

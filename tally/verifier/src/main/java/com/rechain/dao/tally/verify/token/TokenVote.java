@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The claims of an archive about a chain, which only a node can confirm. */
+/**
+ * A vote of ERC-20 token holders. It runs the offline checks, and keeps the archive's claims about
+ * the blockchain, which only a node can confirm.
+ */
 public final class TokenVote {
 
     final TokenRule rule;
@@ -116,7 +119,9 @@ public final class TokenVote {
         }
     }
 
-    /** The type that a contract has signed is known only after a node has confirmed it. */
+    /**
+     * Adds a remark for signatures of the older type. Call it again after contracts are checked.
+     */
     void remarkOlderSignatures() {
         if (signings.containsValue(Signing.KEY_WITHOUT_TIME)
                 || signings.containsValue(Signing.CONTRACT_WITHOUT_TIME)) {

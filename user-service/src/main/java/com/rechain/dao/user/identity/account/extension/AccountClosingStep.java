@@ -16,6 +16,6 @@ public interface AccountClosingStep {
     /** Removes what belongs to the account. */
     void close(UUID accountId);
 
-    /** Ends the holder's access. The account keeps its data. */
+    /** Ends the user's access when the account is suspended. The account keeps its data. */
     default void suspend(UUID accountId) {}
 }

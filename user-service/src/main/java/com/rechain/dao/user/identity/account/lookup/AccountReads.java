@@ -39,7 +39,7 @@ public class AccountReads {
         return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::publicView));
     }
 
-    /** The public statement of an active account as a delegate. */
+    /** The public text in which an active user presents themselves as a delegate. */
     public Optional<String> statement(UUID id) {
         return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::view))
                 .filter(account -> account.status() == AccountStatus.ACTIVE)

@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An account as its holder sees it. */
+/** An account as its own user sees it. */
 @Schema(name = "Account")
 public record AccountView(
         UUID id,

@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The wallet that an account stands for. */
+/** The blockchain wallet with which an account signs in. */
 @Schema(name = "Wallet")
 public record WalletView(
         @Schema(examples = "1") long chainId,

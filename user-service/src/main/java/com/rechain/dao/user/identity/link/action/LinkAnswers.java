@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.link.action;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The form values from a link's page. The action validates them. */
+/** The values that a user enters on a mail link's page. The link's action validates them. */
 @Schema(description = "Send the fields that the link asks for; without any, send {}.")
 public record LinkAnswers(
         @Schema(

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.link.action;
 
-/** A form field that a link's page can ask for. */
+/** A form field that a mail link's page can ask for. */
 public enum LinkField {
     /** A new password. */
     PASSWORD("password"),

@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.link.action;
 
 import com.rechain.dao.platform.problem.Problem;
 
-/** The result of pressing the button of a link. */
+/** The result of pressing the confirmation button on a mail link's page. */
 public sealed interface LinkOutcome {
     record Done() implements LinkOutcome {}
 

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** The action of a link that can also sign in the person who uses it. */
+/** The action of a mail link that can also sign in the person who uses it. */
 public interface SignInAction extends LinkAction {
     /** The result of using the link to sign in. */
     sealed interface Proof<T> {
-        /** The link is used up, and the sign-in has given this result. */
+        /** The link is now used; {@code result} is what the sign-in callback returned. */
         record Used<T>(T result) implements Proof<T> {}
 
         /** Nothing has changed, and the link can still be used. */

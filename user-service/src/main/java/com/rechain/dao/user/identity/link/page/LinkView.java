@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An open link, as the web app shows it. */
+/** A mail link that can still be used, as the web app shows it. */
 @Schema(name = "Link")
 public record LinkView(
         LinkKind kind,

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The response after a link was used. */
+/** The response after a mail link was used. */
 @Schema(name = "UsedLink")
 public record UsedLinkView(
         LinkKind kind,

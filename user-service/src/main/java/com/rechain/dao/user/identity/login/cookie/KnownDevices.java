@@ -63,8 +63,7 @@ public class KnownDevices {
     }
 
     /**
-     * The same for a sign-in method with its own cookie path, and so its own marks.
-     *
+     * Records a sign-in whose method has its own cookie path, and so its own marks.
      * @param path the path of the sign-in, to which the browser sends the cookie
      */
     public NewCookie recordSignIn(

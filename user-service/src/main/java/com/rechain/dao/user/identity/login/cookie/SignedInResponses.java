@@ -41,7 +41,7 @@ public class SignedInResponses {
         return withTokens(session, account, others);
     }
 
-    /** Builds the response with a new access token. A refresh calls it directly. */
+    /** Builds the response with a new access token and the refresh cookie. */
     Response withTokens(OpenedSession session, AccountView account, NewCookie... others) {
         String accessToken = tokens.issue(account.id(), account.handle(), session.id());
         return Response.ok(

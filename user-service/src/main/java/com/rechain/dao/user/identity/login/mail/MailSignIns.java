@@ -26,7 +26,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Signs people in by a link or a code. Wrong codes count against the account. */
+/** Signs people in by a mailed link or code. Wrong codes count towards the sign-in throttle. */
 @ApplicationScoped
 class MailSignIns {
     // The id to look up if there is no such account, so that the work is the same.

@@ -59,11 +59,10 @@ public class PasswordConfirmation {
     }
 
     /**
-     * Checks {@code password} against that of the caller's {@code account}. Wallets are {@linkplain
+     * Checks the password of the caller's {@code account}. Wallet accounts are {@linkplain
      * WalletAccounts#refuseWalletCaller refused}.
-     *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
-     *     does not count
+     * does not count
      */
     public PasswordVerdict check(
             Caller caller, AccountView account, String password, Client client) {

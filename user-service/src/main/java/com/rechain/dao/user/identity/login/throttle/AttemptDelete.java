@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.login.throttle;
 
 import java.util.OptionalLong;
 
-/** A Redis delete of one attempt, or of all attempts, under a key. */
+/** Deletes one rate-limited attempt from a Redis key, or all if {@code attempt} is empty. */
 record AttemptDelete(String key, OptionalLong attempt) {
     static AttemptDelete one(String key, long attempt) {
         return new AttemptDelete(key, OptionalLong.of(attempt));

@@ -1,4 +1,4 @@
 package com.rechain.dao.user.identity.login.throttle;
 
-/** The key that attempts are counted under, and how many of them a window allows. */
+/** A rate limit: the key that attempts are counted under, and the maximum per window. */
 record AttemptLimit(String key, int limit) {}

@@ -7,8 +7,8 @@ import com.github.benmanes.caffeine.cache.Ticker;
 import java.time.Duration;
 
 /**
- * Counts attempts in this process while Redis does not answer. Keeps at most 100,000 keys, so that
- * a flood of them cannot fill the memory.
+ * Counts attempts for the rate limits in this process while Redis is down. Keeps at most 100,000
+ * keys, so that a flood of them cannot fill the memory.
  */
 final class LocalAttempts {
     private static final long MAX_KEYS = 100_000;
@@ -29,6 +29,7 @@ final class LocalAttempts {
                         .build();
     }
 
+    /** A key's count in the current window; {@code end} is in the ticker's nanoseconds. */
     private record Window(long attempts, long end) {}
 
     AttemptCount increment(String key, Duration length) {

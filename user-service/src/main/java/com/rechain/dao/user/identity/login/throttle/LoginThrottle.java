@@ -91,8 +91,7 @@ public class LoginThrottle {
 
     /**
      * Counts an attempt. An attempt that exceeds one limit counts towards none of them. Otherwise a
-     * single client could use up what all clients together may try on an account, and lock its
-     * owner out.
+     * single client could exhaust the account's limit and lock its owner out.
      */
     public Attempt attempt(EmailAddress email, Client client) {
         return attempt(limits(email, client));
@@ -100,8 +99,8 @@ public class LoginThrottle {
 
     /**
      * Counts an attempt with a mailed code. It shares the account's limits with passwords. The
-     * client has a separate, higher limit: many people on one network may mistype codes, and there
-     * are no leaked codes to try.
+     * client has a separate, higher limit: many people on one network may mistype codes, and
+     * attackers have no lists of leaked codes, as they have of passwords.
      */
     public Attempt attemptCode(EmailAddress email, Client client) {
         Limits passwords = limits(email, client);

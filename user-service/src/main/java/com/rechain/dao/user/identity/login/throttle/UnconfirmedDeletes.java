@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Deletions that Redis has not confirmed yet, to be sent again. Deleting one attempt twice is
- * harmless. Deleting all attempts under a key is retried for a minute only: later it would also
- * delete new failures. Keeps at most 1,000 deletions.
+ * Deletions of rate-limited attempts that Redis has not confirmed yet, to be sent again. Deleting
+ * one attempt twice is harmless. Deleting all attempts under a key is retried for a minute only:
+ * later it would also delete new failures. Keeps at most 1,000 deletions.
  */
 final class UnconfirmedDeletes {
     private static final int MAX_DELETES = 1_000;

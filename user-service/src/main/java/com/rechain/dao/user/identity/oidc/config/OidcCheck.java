@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
-/** Checks the settings of the provider when the service starts in production. */
+/** Checks the OpenID Connect provider's settings when the service starts in production. */
 @ApplicationScoped
 public class OidcCheck implements ProductionCheck {
     // Limits the issuer to what its database column can store.

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.config;
 import java.net.URI;
 import java.util.Optional;
 
-/** The settings of the provider, complete and checked. */
+/** The settings of the OpenID Connect provider, complete and checked. */
 public record ProviderSettings(String issuer, String clientId, String clientSecret, String name) {
     /** The settings in {@code config}; empty if {@link OidcCheck} finds a flaw in them. */
     public static Optional<ProviderSettings> of(OidcConfig config) {

@@ -42,7 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Manages the caller's identities at the provider over HTTP. */
+/** Lists, links and unlinks the caller's OpenID Connect identities over HTTP. */
 @Path("/api/v1/users/me/identities")
 @Tag(name = "users")
 @Authenticated

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL of the table {@code linked_identity}, on the primary. */
+/** The SQL of {@code linked_identity}: accounts' OpenID Connect identities, on the primary. */
 @ApplicationScoped
 class IdentityRows {
     // Ignores duplicates, because another request may add the same identity concurrently.

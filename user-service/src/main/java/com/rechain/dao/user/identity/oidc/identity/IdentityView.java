@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An identity at the provider, as the holder of its account sees it. */
+/** An OpenID Connect identity, as the user of its account sees it. */
 @Schema(name = "Identity")
 public record IdentityView(
         UUID id,

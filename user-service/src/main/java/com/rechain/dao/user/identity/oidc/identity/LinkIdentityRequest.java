@@ -6,7 +6,7 @@ import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The body of a request to add an identity to the caller's account. */
+/** The body of a request to link an OpenID Connect identity to the caller's account. */
 public record LinkIdentityRequest(
         @Schema(required = true, description = "From the address that you came back to")
                 @NotNull

@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.identity;
 import com.rechain.dao.platform.problem.Problem;
 import java.time.Duration;
 
-/** The result of adding an identity to an account. */
+/** The result of linking an OpenID Connect identity to an account. */
 public sealed interface LinkOutcome {
     /** The identity is linked to the account, by this request or an earlier one. */
     record Linked(IdentityView identity) implements LinkOutcome {}

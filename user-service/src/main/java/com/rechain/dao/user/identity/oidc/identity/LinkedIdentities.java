@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Stores which identities at the provider belong to which accounts. */
+/** Stores which OpenID Connect identities belong to which accounts. */
 @ApplicationScoped
 public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, SignInMethod {
     private final IdentityRows rows;

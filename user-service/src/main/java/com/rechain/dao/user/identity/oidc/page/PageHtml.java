@@ -15,7 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes small pages as HTML. They have no scripts and load nothing. */
+/** Renders the OpenID Connect callback pages as HTML. They have no scripts and load nothing. */
 public final class PageHtml {
     private static final String STYLE =
             "body{font:1.125rem/1.5 system-ui,sans-serif;max-width:32rem;margin:3rem auto;padding:0 1rem;"

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The texts of the pages in one language. All languages have the same keys. */
+/** The texts of the sign-in callback pages in one language. All languages have the same keys. */
 public final class PageTexts {
     private static final Locale DEFAULT = Locale.ENGLISH;
     private static final Map<Locale, PageTexts> ALL =

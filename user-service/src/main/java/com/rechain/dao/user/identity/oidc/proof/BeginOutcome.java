@@ -3,7 +3,7 @@ package com.rechain.dao.user.identity.oidc.proof;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 
-/** The result of beginning an attempt to sign in at the provider. */
+/** The result of beginning a sign-in at the OpenID Connect provider. */
 public sealed interface BeginOutcome {
     /**
      * The user can be redirected to the provider.

@@ -35,7 +35,9 @@ public class IdentityProofs {
         this.used = used;
     }
 
-    /** Begins an attempt. Send its ticket only to the caller's browser. */
+    /**
+     * Begins a sign-in attempt. Its ticket, a random secret, must reach only the caller's browser.
+     */
     public BeginOutcome begin() {
         if (provider.name().isEmpty()) {
             return new BeginOutcome.Refused(notOffered());

@@ -9,8 +9,8 @@ import jakarta.ws.rs.core.NewCookie;
 import java.time.Duration;
 
 /**
- * The cookie that ties an attempt to sign in at the provider to one browser. Neither scripts nor
- * other sites can read or send it.
+ * The cookie that ties an OpenID Connect sign-in to one browser, by a random secret (the ticket).
+ * Neither scripts nor other sites can read or send it.
  */
 @Singleton
 public class SignInCookie {

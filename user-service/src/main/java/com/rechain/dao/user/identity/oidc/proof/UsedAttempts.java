@@ -7,7 +7,7 @@ import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
 
-/** Records finished sign-in attempts, so that none can be replayed. */
+/** Records finished OpenID Connect sign-in attempts, so that none can be replayed. */
 @ApplicationScoped
 class UsedAttempts {
     private static final String USE =

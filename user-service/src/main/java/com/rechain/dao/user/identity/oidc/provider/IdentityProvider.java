@@ -26,8 +26,8 @@ import org.jose4j.jwx.JsonWebStructure;
 import org.jose4j.lang.JoseException;
 
 /**
- * The provider that people can sign in with, by the authorization code flow with PKCE. A call can
- * take several seconds, so make none in a transaction.
+ * The client for the OpenID Connect provider, using the authorization code flow with PKCE. A call
+ * can take several seconds, so make none in a transaction.
  */
 @ApplicationScoped
 public class IdentityProvider {

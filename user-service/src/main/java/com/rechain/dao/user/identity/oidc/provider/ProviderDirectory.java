@@ -14,7 +14,7 @@ import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
 import org.jspecify.annotations.Nullable;
 
-/** Caches the provider's discovery document and signing keys. */
+/** Caches the OpenID Connect provider's discovery document and signing keys. */
 @ApplicationScoped
 class ProviderDirectory {
     private static final Duration CACHED_FOR = Duration.ofHours(1);

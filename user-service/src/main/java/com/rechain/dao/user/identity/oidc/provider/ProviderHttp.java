@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /**
- * Sends requests to the provider, with limits on concurrency, duration and response size, so that a
- * slow provider affects only the sign-ins that use it.
+ * Sends requests to the OpenID Connect provider, with limits on concurrency, duration and response
+ * size, so that a slow provider affects only the sign-ins that use it.
  */
 @ApplicationScoped
 class ProviderHttp {

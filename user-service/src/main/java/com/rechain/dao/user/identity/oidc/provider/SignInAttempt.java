@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Base64;
 
 /**
- * The values that bind the provider's response to the browser that started the sign-in.
- *
- * @param ticket the value that the browser keeps in a cookie
- * @param state comes back with the code
+ * The values that bind the OpenID Connect provider's response to the browser that started the
+ * sign-in.
+ * @param ticket the random secret that the browser keeps in a cookie
+ * @param state comes back with the authorization code
  * @param nonce comes back in the ID token
  * @param verifier the PKCE verifier, which proves that this platform requested the code (RFC 7636)
  * @param expiresAt the deadline for finishing the attempt

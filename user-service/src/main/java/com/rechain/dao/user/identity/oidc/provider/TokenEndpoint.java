@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Exchanges an authorization code for ID and access tokens at the provider. */
+/** Exchanges an authorization code for ID and access tokens at the OpenID Connect provider. */
 @ApplicationScoped
 class TokenEndpoint {
     private static final int BAD_REQUEST = 400;
@@ -66,7 +66,7 @@ class TokenEndpoint {
             form.put("client_secret", provider.clientSecret());
             return;
         }
-        // Both are encoded before they are joined (RFC 6749, section 2.3.1).
+        // Client id and secret are URL-encoded before joining (RFC 6749, section 2.3.1).
         String both =
                 FormText.encode(provider.clientId())
                         + ":"

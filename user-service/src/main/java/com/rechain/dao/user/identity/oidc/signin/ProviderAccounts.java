@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds or creates the account of a user who signs in with the provider. An email address that the
- * provider has verified counts as confirmed; any other address is not trusted.
+ * Finds or creates the account of a user who signs in with OpenID Connect. An email address that
+ * the provider has verified counts as confirmed; any other address is not trusted.
  */
 @ApplicationScoped
 class ProviderAccounts {

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.OpenedSession;
 
-/** The result of an attempt to sign in with the provider. */
+/** The result of an attempt to sign in with the OpenID Connect provider. */
 public sealed interface ProviderSignInOutcome {
     record SignedIn(OpenedSession session, AccountView account) implements ProviderSignInOutcome {}
 

@@ -15,7 +15,6 @@ public record CreationOptions(
                 List<CredentialDescriptor> excludeCredentials,
         Selection authenticatorSelection,
         @Schema(examples = "none") String attestation) {
-    /** Copies the lists. */
     public CreationOptions {
         pubKeyCredParams = List.copyOf(pubKeyCredParams);
         excludeCredentials = List.copyOf(excludeCredentials);

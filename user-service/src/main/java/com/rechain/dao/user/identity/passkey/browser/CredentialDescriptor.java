@@ -10,7 +10,6 @@ public record CredentialDescriptor(
         @Schema(examples = "public-key") String type,
         @Schema(description = "Base64url") String id,
         List<String> transports) {
-    /** Copies the list. */
     public CredentialDescriptor {
         transports = List.copyOf(transports);
     }

@@ -12,7 +12,6 @@ public record RequestOptions(
         @Schema(description = "Empty if every passkey for this platform will do")
                 List<CredentialDescriptor> allowCredentials,
         @Schema(examples = "required") String userVerification) {
-    /** Copies the list. */
     public RequestOptions {
         allowCredentials = List.copyOf(allowCredentials);
     }

@@ -8,15 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored passkey.
- *
- * @param credential the model of its authenticator, its id and its public key, as Web
- *     Authentication encodes them
+ * @param credential the attested credential data of WebAuthn: authenticator model, id and public
+ * key
  * @param transports how browsers reach the authenticator, such as {@code usb}
  * @param signCount the authenticator's counter at the last use; 0 if it does not count
  * @param backupEligible whether the passkey can be synced to other devices
  * @param backedUp whether the passkey is synced
  */
-@SuppressWarnings("ArrayRecordComponent") // read-only by agreement
+@SuppressWarnings("ArrayRecordComponent") // callers must not modify the arrays
 public record Passkey(
         UUID id,
         UUID accountId,

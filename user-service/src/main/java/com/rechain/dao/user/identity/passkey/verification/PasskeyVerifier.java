@@ -60,7 +60,7 @@ public class PasskeyVerifier {
     }
 
     /** A verified new credential. */
-    @SuppressWarnings("ArrayRecordComponent") // read-only by agreement
+    @SuppressWarnings("ArrayRecordComponent") // callers must not modify the arrays
     public record Created(
             byte[] credentialId,
             byte[] credential,

@@ -12,7 +12,7 @@ import java.util.Set;
  * that are padded or repeated.
  */
 public final class CommonPasswords {
-    // A repeated or padded core shorter than this counts as common without a lookup.
+    // A password is common if less than this remains without its padding and repetition.
     private static final int MIN_CORE_LENGTH = 3;
 
     private final Set<String> words;

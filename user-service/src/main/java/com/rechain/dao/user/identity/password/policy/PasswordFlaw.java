@@ -26,7 +26,7 @@ public enum PasswordFlaw {
         return rule;
     }
 
-    /** What is wrong, for people. */
+    /** The explanation that is shown to the user. */
     public String message() {
         return message;
     }

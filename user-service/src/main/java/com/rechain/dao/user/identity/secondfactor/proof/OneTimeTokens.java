@@ -19,9 +19,9 @@ import java.util.Arrays;
 import java.util.UUID;
 
 /**
- * Issues random single-use tokens with an expiry and a purpose. Tokens carry an HMAC that every
- * instance can verify, so only used tokens are stored, and an attacker cannot fill the database by
- * requesting them.
+ * Issues random single-use tokens, such as sign-in challenges, with an expiry and a purpose. Tokens
+ * carry an HMAC that every instance can verify, so only used tokens are stored, and an attacker
+ * cannot fill the database by requesting them.
  */
 @ApplicationScoped
 public class OneTimeTokens {

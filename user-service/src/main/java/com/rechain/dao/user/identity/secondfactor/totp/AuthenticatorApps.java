@@ -117,6 +117,7 @@ public class AuthenticatorApps {
                 factors.completeAddition(accountId, MailNotice.AUTHENTICATOR_APP_ADDED, codes));
     }
 
+    /** The 30-second time step for which the unconfirmed app shows {@code code}; empty if none. */
     private OptionalLong stepOfNewApp(UUID accountId, String code) {
         return recent(accountId, false)
                 .map(app -> match(accountId, app, code))
@@ -124,9 +125,9 @@ public class AuthenticatorApps {
     }
 
     /**
-     * The outcome for a code that confirms no new app. Only the last accepted code is recognized,
-     * as a retry. That code is spent, so the response does not help an attacker to guess a valid
-     * one.
+     * The outcome for a code that confirms no new app. Repeating the last accepted code counts as a
+     * retry and succeeds. That code is spent, so the response does not help an attacker to guess a
+     * valid one.
      */
     private ConfirmAppOutcome withoutNewApp(UUID accountId, String code) {
         if (recent(accountId, false).isPresent()) {

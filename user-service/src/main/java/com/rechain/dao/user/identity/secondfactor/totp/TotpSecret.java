@@ -5,7 +5,7 @@ import java.security.SecureRandom;
 import java.util.stream.Collectors;
 
 /** The secret that an authenticator app and the platform share: 160 random bits. */
-@SuppressWarnings("ArrayRecordComponent") // read-only by agreement
+@SuppressWarnings("ArrayRecordComponent") // callers must not modify the array
 record TotpSecret(byte[] bytes) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int LENGTH = 20;

@@ -31,6 +31,7 @@ public class InternalSessionResource {
 
     /**
      * The sessions that ended since an instant; without one, all that may still have valid tokens.
+     * With {@code members}, also the accounts whose memberships have changed.
      */
     @GET
     @Path("/ended")

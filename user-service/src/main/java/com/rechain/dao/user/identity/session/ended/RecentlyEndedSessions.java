@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the ended sessions, revoked program tokens and revoked ballot links whose access tokens
- * have not expired yet.
+ * have not expired yet. Also lists recently changed memberships, which other services poll for in
+ * the same request.
  */
 @ApplicationScoped
 public class RecentlyEndedSessions implements EndedSessionsSource {
@@ -74,6 +75,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** An ended session or, if {@code changedAt} is set, an account with a changed membership. */
     private record Row(UUID id, @Nullable Instant changedAt) {}
 
+    /** A query that concurrent callers share; {@code nanos} is when it started. */
     private record Shared(long nanos, CompletableFuture<Reading> reading) {}
 
     private record Reading(

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ways to write one domain: {@code müller.example} is {@code xn--mller-kva.example}. */
+/**
+ * Lists the Unicode and Punycode spellings of a domain: {@code müller.example} is {@code
+ * xn--mller-kva.example}.
+ */
 final class DomainSpellings {
     private static final Pattern LABEL = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}-]*");
     private static final IDNA UTS46 =

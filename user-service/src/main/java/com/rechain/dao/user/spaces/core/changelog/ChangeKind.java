@@ -5,7 +5,7 @@ public enum ChangeKind {
     /** The weight of a member, in the smallest unit. */
     WEIGHT,
     ROLE,
-    /** The version of the settings. */
+    /** The governance settings. Values: their version numbers. */
     RULES,
     VISIBILITY,
     JOINING,
@@ -16,6 +16,6 @@ public enum ChangeKind {
      * READDRESSED, ERASED, INVITED, TAKEN_OVER or MOVED.
      */
     ADDRESSLESS,
-    /** The code of a member's letter: PRINTED or REPRINTED. */
+    /** A letter with a voting code was printed for a member: PRINTED or REPRINTED. */
     LETTER_CODE
 }

@@ -41,7 +41,7 @@ public interface SpacePolicy extends KindSpecific {
         return new Weight(scale.one());
     }
 
-    /** Whether joining leaves a checkpoint in the weight ledger. */
+    /** Whether each new member gets an entry in the weight ledger. */
     default boolean recordsJoinsInLedger() {
         return true;
     }

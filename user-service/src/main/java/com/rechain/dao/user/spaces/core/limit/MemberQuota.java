@@ -25,9 +25,9 @@ final class MemberQuota {
     private final Map<UUID, Share> shares = new ConcurrentHashMap<>();
 
     /**
-     * The free slots that this process may use.
-     *
+     * The free member slots that this process may use without counting.
      * @param most the member limit that the share was computed from
+     * @param places the slots that are left
      */
     private record Share(int most, int places, Instant until) {}
 

@@ -70,9 +70,8 @@ public class SpaceLimits {
     }
 
     /**
-     * Requires that the space is open and can have one more member. Needs the lock of the space's
-     * roster.
-     *
+     * Requires that the space is open and can have one more member. The caller must hold the roster
+     * lock, which serializes changes to the space's members.
      * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
      */
     @Transactional(TxType.MANDATORY)

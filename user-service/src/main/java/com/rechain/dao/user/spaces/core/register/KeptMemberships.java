@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Finds and releases memberships reserved for an email address. Uses the primary. */
+/** Finds and releases memberships that an invited person can take over by their email. */
 @ApplicationScoped
 public class KeptMemberships {
 

@@ -104,7 +104,7 @@ public class RegisterDetails {
         }
     }
 
-    /** Removes the details of these accounts and invitations in all spaces. */
+    /** Deletes these people's details in all spaces. Returns the number of rows deleted. */
     public int forget(Collection<UUID> people) {
         return batches(people).stream()
                 .map(some ->

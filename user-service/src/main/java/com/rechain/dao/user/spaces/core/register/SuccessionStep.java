@@ -6,6 +6,6 @@ import java.util.UUID;
 /** Updates the references to a member when the membership moves to another account. */
 public interface SuccessionStep {
 
-    /** Runs under the roster lock, while {@code from} is still the member. */
+    /** Runs under the lock on the space's members, while {@code from} is still the member. */
     void pass(UUID spaceId, UUID from, UUID to, Instant now);
 }

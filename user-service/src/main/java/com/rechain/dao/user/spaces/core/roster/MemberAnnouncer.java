@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** After a commit, notifies all instances of changed memberships before the response is sent. */
+/** Notifies all instances of changed memberships, after the commit and before the response. */
 @ApplicationScoped
 class MemberAnnouncer implements MemberChangeQuery {
     private static final String CHANGED =
@@ -34,7 +34,7 @@ class MemberAnnouncer implements MemberChangeQuery {
         this.transaction = transaction;
     }
 
-    /** The changes of one transaction. */
+    /** One transaction's changes. {@code revokes} is true if an active member was changed. */
     private static final class Changed {
         private final Set<UUID> accountIds = new HashSet<>();
         private boolean revokes;

@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * Stores memberships in the primary database. Callers that write must hold the lock of the space's
- * roster.
- */
+/** Stores memberships on the primary. Writers must hold the space's {@code WeightLedger} lock. */
 @ApplicationScoped
 public class MembershipRepository {
     private static final String FIND =

@@ -49,7 +49,7 @@ public class RosterChanges {
         this.listener = listener;
     }
 
-    /** Who changes a member, from when on, and why. */
+    /** The account or proposal that changes a member, when that takes effect, and why. */
     public record Reason(UUID by, Instant effectiveAt, WeightSource source) {
         ChangeLog.Author author() {
             return source == WeightSource.DECIDED
@@ -110,7 +110,7 @@ public class RosterChanges {
                 member.role(), weight, decimals, reason.author().userId());
     }
 
-    /** Writes a member's row. The listener revokes what the old or new row does not allow. */
+    /** Writes a member's row, and has the listener end what depended on the role or state. */
     void store(@Nullable Membership before, Membership after, Instant now) {
         announcer.announceAfterCommit(before, after);
         if (before == null) {

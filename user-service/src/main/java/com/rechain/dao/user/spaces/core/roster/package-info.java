@@ -1,5 +1,5 @@
 /**
- * The stored members of a space, with their roles. {@link
+ * The roster: the stored members of a space, with their roles. {@link
  * com.rechain.dao.user.spaces.core.roster.RosterChanges} makes every change of a member: it writes
  * the row, the weight and the event together, under the lock of the space's roster.
  */

@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the spaces of the start page over HTTP. */
+/** Serves the list of spaces that the start page shows. */
 @Path("/api/v1/showcase")
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)

@@ -153,7 +153,9 @@ public class Space {
         updatedAt = now;
     }
 
-    /** Returns whether the mark has changed. */
+    /**
+     * Sets whether this is the official space of its ERC-20 token. Returns true if that changed.
+     */
     boolean markOfficial(boolean marked, Instant now) {
         if (official == marked) {
             return false;

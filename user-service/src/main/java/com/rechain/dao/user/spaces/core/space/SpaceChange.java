@@ -68,7 +68,6 @@ public record SpaceChange(
                 @PlainText(max = 20)
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable String weightUnit) {
-    /** Normalizes the texts. */
     public SpaceChange {
         name = name == null ? null : WrittenText.cleanLine(name);
         about = about == null ? null : WrittenText.clean(about);

@@ -12,7 +12,6 @@ public interface SpaceMembers {
     /** Makes the founder of a new space its first owner. */
     void addFounder(SpaceView space, UUID founder, Instant now);
 
-    /** The standing of an account in a space. */
     Standing standing(UUID spaceId, UUID accountId);
 
     /** What an account may do with the space itself. */

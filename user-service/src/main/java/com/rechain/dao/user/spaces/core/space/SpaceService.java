@@ -142,7 +142,7 @@ public class SpaceService {
         return true;
     }
 
-    /** Sets or removes the mark of the official space; returns false if nothing changes. */
+    /** Sets whether a space is the official one of its ERC-20 token; false if unchanged. */
     @Transactional(TxType.MANDATORY)
     public boolean markOfficial(UUID id, boolean official) {
         Space space = spaces.findById(id);

@@ -24,7 +24,6 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class TemplateResource {
-    /** All templates. */
     @Schema(name = "SpaceTemplates")
     record Templates(List<TemplateView> items) {}
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** A template as it is shown to people who create a space. */
+/** A template for new spaces in API responses, with each setting explained in a sentence. */
 @Schema(name = "SpaceTemplateView")
 record TemplateView(
         @Schema(description = "Send it as template when you create a space.") SpaceTemplate id,

@@ -23,11 +23,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The append-only ledger of weights. Every change to the members of a space holds the lock of its
- * roster from reading to committing, so the changes to one space happen one after the other.
- *
- * <p>Before weights at an instant are read for a vote, the ledger is settled through that instant.
- * Every later change takes effect after it. So the weights at a settled instant never change, even
+ * The append-only history of members' weights. It also provides the roster lock: every change to
+ * the members of a space holds it until the commit, so those changes run one at a time.
+ * <p>Before a vote reads the weights at an instant, the ledger is settled through that instant:
+ * every later change takes effect after it. So the weights at a settled instant never change, even
  * if the clocks of instances differ.
  */
 @ApplicationScoped

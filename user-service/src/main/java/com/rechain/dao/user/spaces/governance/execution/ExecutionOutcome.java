@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.governance.execution;
 
 import com.rechain.dao.platform.problem.Problem;
 
-/** The result of carrying out an action. */
+/** The result of executing an action of a passed proposal, such as a change of roles. */
 public sealed interface ExecutionOutcome {
     /** The action is done: by this request or an earlier one. */
     record Done(String result) implements ExecutionOutcome {}

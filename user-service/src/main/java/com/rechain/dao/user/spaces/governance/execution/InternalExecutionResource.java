@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Carries out actions that proposal-service requests. */
+/** Executes the actions of passed proposals (roles, settings) for proposal-service. */
 @Path("/internal/v1/spaces/{spaceId}/executions/{executionId}")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Converts the weights that invitations and open links offer. */
+/** Converts the weights offered by invitations when a space changes its weight decimals. */
 final class InvitationWeightRows {
     private static final String PENDING =
             "SELECT DISTINCT weight FROM invitation WHERE space_id = ? AND state = 'PENDING' AND weight > 0";

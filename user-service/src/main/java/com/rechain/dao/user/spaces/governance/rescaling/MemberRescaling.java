@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts the weights of all members. The ledger keeps their earlier weights as they are. */
+/** Converts all members' weights to new decimals. Earlier ledger entries stay unchanged. */
 @ApplicationScoped
 class MemberRescaling {
     private static final int PAGE = 1_000;
@@ -50,7 +50,7 @@ class MemberRescaling {
 
     private record Converted(Checkpoint checkpoint, SpaceRole role) {}
 
-    /** Publishes the new weights as events and returns their checkpoints. Sources are kept. */
+    /** Publishes the new weights as events, and returns ledger entries for the caller to store. */
     List<Checkpoint> convert(Rescaling rescaling) {
         List<Checkpoint> checkpoints = new ArrayList<>();
         List<Converted> page;

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts everything in a space that is a weight, under the lock of its roster. */
+/** Converts all weights of a space (members, invitations, settings) when its decimals change. */
 @ApplicationScoped
 class WeightRescaling implements SpaceWeights {
     private final WeightLedger ledger;

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The event that the governance settings of a space have changed. */
+/** The event for new governance settings. Either {@code setBy} or {@code proposalId} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record GovernanceChanged(
         UUID spaceId,

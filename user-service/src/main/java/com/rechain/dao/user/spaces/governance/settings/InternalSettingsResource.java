@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the current settings of a space to other services, from the primary. During an upgrade,
- * instances of the previous proposal-service release call it.
+ * Serves the current settings of a space to other services, and validates proposed changes. During
+ * an upgrade, instances of the previous proposal-service release read settings here.
  */
 @Path("/internal/v1/spaces/{spaceId}/settings")
 @InternalOnly

@@ -17,7 +17,6 @@ public class SettingsReads {
         this.reads = reads;
     }
 
-    /** The current settings. */
     public SettingsView latest(UUID spaceId) {
         return reads.read(c -> SettingsRows.latest(c, spaceId));
     }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Converts the amounts of weight in the settings of a space to other decimals. Their meaning stays,
- * so this is allowed where only proposals can change the settings.
+ * Converts the weights in a space's settings to new decimals. Their meaning does not change, so
+ * this is allowed even if only proposals may change the settings.
  */
 @ApplicationScoped
 public class SettingsRescaling {

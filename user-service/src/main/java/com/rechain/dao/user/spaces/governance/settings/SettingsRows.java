@@ -55,7 +55,6 @@ final class SettingsRows {
                 .orElseThrow();
     }
 
-    /** The settings of one version. */
     static Optional<SettingsView> find(Connection connection, UUID spaceId, long version)
             throws SQLException {
         return version == 0

@@ -21,7 +21,6 @@ public record SettingsView(
     private static final String DEFAULT_HASH =
             CanonicalSettings.hash(CanonicalSettings.text(Settings.DEFAULT));
 
-    /** The default settings of a space. */
     static SettingsView defaults(UUID spaceId) {
         return new SettingsView(spaceId, 0, DEFAULT_HASH, Settings.DEFAULT, null, null, null);
     }

@@ -7,7 +7,7 @@ import jakarta.validation.constraints.NotNull;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The name and shared email address of a member without their own, as admins edit them. */
+/** The editable details of a member who has no email address of their own. */
 public record AddresslessDetails(
         @Schema(examples = "Eva Lind", maxLength = 100) @NotNull @PlainText(min = 1, max = 100)
                 String name,
@@ -23,7 +23,6 @@ public record AddresslessDetails(
                                 "Whether that address is the member's own, so that its reader can take the membership over")
                 @Nullable Boolean ownAddress) {
 
-    /** Normalizes the name. */
     @SuppressWarnings("NullAway") // Validation runs later and rejects a missing name.
     public AddresslessDetails {
         name = name == null ? null : WrittenText.cleanLine(name);

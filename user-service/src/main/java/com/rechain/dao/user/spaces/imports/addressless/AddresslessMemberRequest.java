@@ -32,7 +32,6 @@ public record AddresslessMemberRequest(
                 @LanguageTag
                 @Nullable String locale) {
 
-    /** Normalizes the name. */
     @SuppressWarnings("NullAway") // Validation runs later and rejects a missing name.
     public AddresslessMemberRequest {
         name = name == null ? null : WrittenText.cleanLine(name);

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
-/** Compares a line of a list with an existing member or invitee, by name and member number. */
+/** Decides whether a row of an uploaded member list is an existing member or invitee. */
 final class Likeness {
     /** The minimum {@link #score} of a line that has the person's member number or name. */
     static final int SAME_NUMBER = 200;
@@ -64,7 +64,7 @@ final class Likeness {
                 + commonWords(line, person);
     }
 
-    /** Whether a line is the owner of its email address. Asks the uploader if in doubt. */
+    /** Whether the line is the person known to own its email address. May ask the uploader. */
     boolean isHolder(ListLine line, KnownPerson holder) {
         List<String> listed = words(line);
         List<String> known = Cells.nameWords(holder.name());

@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares a list with the existing members and invitees of a space by name. Reads the primary. */
+/** Matches an uploaded member list with the members and invitees of a space, by name. */
 @ApplicationScoped
 public class ListComparison {
     // Also matches members by the name and email address of their accepted invitation.

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the lines of a list that name people without their own email address, and matches them to
- * existing members. An email address stays with the person who already has it in the space, even if
- * that person is not in the list.
+ * Finds the lines of an uploaded member list that name people without their own email address, and
+ * matches them to existing members. An email address stays with the person who already has it in
+ * the space, even if that person is not in the list.
  */
 final class ListMatches {
     private static final int MAX_NAMESAKES = 20;
@@ -67,7 +67,7 @@ final class ListMatches {
                             .filter(line -> !holder.equals(Optional.of(line)))
                             .forEach(unknown::add);
                 });
-        // An invitee admitted at a meeting's desk is addressless but still matches by email.
+        // An invitee checked in at a meeting is addressless, but still matches by email.
         addressless.stream()
                 .filter(person -> present.containsKey(person.id()))
                 .forEach(person ->

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads the rows of a table after the meaning of its columns is known. */
+/** Reads the rows below the header of an uploaded member list, once its columns are known. */
 final class BodyReader {
     private final PeopleList list;
     private final Table table;

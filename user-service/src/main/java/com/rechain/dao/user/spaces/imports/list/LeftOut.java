@@ -5,7 +5,7 @@ import com.rechain.dao.user.spaces.imports.list.file.Row;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A row of a list that is not used, and why. */
+/** A row of an uploaded member list that is not imported, and why. */
 @Schema(name = "LeftOutRow")
 public record LeftOut(
         @Schema(

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The text of a cell: one with a mistake in a preview, or its correction in a request. */
+/** A cell of an uploaded list: an invalid one in a preview, or its correction in a request. */
 @Schema(name = "ListCell")
 public record ListCell(
         @Schema(description = "As the preview gives it. It is not the number of the line.") int row,

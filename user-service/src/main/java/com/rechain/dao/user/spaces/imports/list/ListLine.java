@@ -12,9 +12,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row that names a person, with its cells as they are used. Null stands for an empty cell.
- *
+ * One person in an uploaded member list, with parsed cells. Null stands for an empty cell.
  * @param place where it was read, such as {@code line 17}
+ * @param named the cell that identifies the person: an email address, a handle or an id
  * @param amount the weight as people read it, such as 12.5
  */
 public record ListLine(

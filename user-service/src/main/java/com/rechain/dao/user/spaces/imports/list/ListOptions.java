@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options that the uploader sends with a list, including answers to {@link Question}s.
- *
+ * The options sent with an uploaded member list, including answers to {@link Question}s.
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions
  * @param addressless whether a row with a name needs no email address of its own
  * @param update whether existing members and invitees are updated from their rows
- * @param groups by group id, whether the rows of that group are used
+ * @param groups by group id, whether to import a group of unusual rows, such as hidden ones
+ * @param rounded whether to round computed weights; null if not answered
  */
 public record ListOptions(
         @Nullable String sheet,

@@ -20,7 +20,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/** The query parameters of all routes that read a list. */
+/** The query parameters of all routes that accept an uploaded list of people. */
 public class ListQuery {
     /** The accepted media types. Any of them will do: the format is detected from the content. */
     public static final String TYPES =

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads a file as a list of people. It knows nothing about accounts and members. */
+/** Parses an uploaded file into a list of people. It does not look up accounts or members. */
 public final class ListReader {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);
     private final ListPurpose purpose;

@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognises titles, totals and notes, which never block an import. An unclear row raises a
- * question if it would become a member, and is an error otherwise.
+ * Finds the titles, totals and notes in an uploaded member list, and skips them. An unclear row
+ * raises a question to the uploader if it would become a member, and is an error otherwise.
  */
 final class NonPersonRowCheck {
-    // As in "Printed on 1 May" and "Source: register".
+    // Matches remarks such as "Printed on 1 May" and "Source: register".
     private static final Pattern REMARK =
             Pattern.compile("\\d\\S{0,20} | \\d|: | = |( \\S{1,40}){4}");
     private static final int MAX_TOTAL_WORDS = 4;

@@ -26,8 +26,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed list: its people, its skipped rows and its open questions. The feature that uses it may
- * skip more lines, such as those of people who are not members.
+ * A parsed upload of members: its people, its skipped rows and questions for the uploader. Callers
+ * may skip more lines, such as those of people who are not members.
  */
 public final class PeopleList {
     private static final int MAX_SHORT_CELL = 254;
@@ -203,7 +203,7 @@ public final class PeopleList {
         return columns;
     }
 
-    /** The questions that did not stop the list. */
+    /** The questions that were answered by a default or a guess, so the import could go on. */
     public List<Question.Doubt> doubts() {
         return questions.stream().flatMap(question -> question.doubt().stream()).toList();
     }

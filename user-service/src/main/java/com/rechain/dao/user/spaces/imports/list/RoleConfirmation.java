@@ -6,7 +6,7 @@ import com.rechain.dao.user.spaces.imports.list.file.ListFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks to confirm roles above member, because "owner" in a list may mean a flat's owner. */
+/** Asks the uploader of a member list to confirm higher roles: "owner" may mean of a flat. */
 final class RoleConfirmation {
     private RoleConfirmation() {}
 

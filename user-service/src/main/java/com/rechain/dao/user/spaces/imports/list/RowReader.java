@@ -16,7 +16,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the cells of person rows, and reports each error. */
+/** Parses one person's row of an uploaded member list, and records each error in it. */
 final class RowReader {
     private static final TextRule MESSAGE = TextRule.lines(0, 1_000);
     private static final TextRule NAME = TextRule.line(0, 100);

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks whether to use each group of unusual rows, and records the skipped rows. */
+/** Decides which rows of an uploaded list to skip, asking the uploader about unusual ones. */
 final class RowSelection {
     private static final int MAX_KEYS = 20;
 
@@ -74,7 +74,7 @@ final class RowSelection {
                 .toList();
     }
 
-    /** Asks about marked rows and statuses, once per row even with several signs of leaving. */
+    /** Asks about rows whose formatting or status suggests a former member, once per row. */
     void byContent(List<Row> body, List<Column> columns, LocalDate today) {
         List<Row> rows = new ArrayList<>();
         boolean hasBegun = body.stream().noneMatch(people::namesPerson);

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the weight column. It compares cells to decide whether 1.250 has decimals and whether
- * 125/1000 means 125.
+ * Parses the weight column of an uploaded member list. It compares the cells to decide whether
+ * 1.250 has decimals and whether 125/1000 means 125.
  */
 final class WeightCells {
     /** A weight with more decimals was probably computed. */

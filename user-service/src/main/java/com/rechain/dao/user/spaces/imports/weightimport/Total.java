@@ -6,7 +6,6 @@ import java.sql.SQLException;
 
 /** A number of people and their total weight. */
 public record Total(int people, BigInteger weight) {
-    /** Reads a count and a sum. */
     public static Total read(ResultSet row) throws SQLException {
         return new Total(row.getInt(1), row.getBigDecimal(2).toBigIntegerExact());
     }

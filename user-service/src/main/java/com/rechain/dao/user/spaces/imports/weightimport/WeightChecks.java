@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Checks each line of an import against the members of the space. */
+/** Checks each line of a weight import against the members of the space. */
 final class WeightChecks {
     /** Receives the error of the line with this index. */
     interface Mistakes {

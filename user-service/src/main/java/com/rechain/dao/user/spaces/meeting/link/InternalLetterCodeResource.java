@@ -10,7 +10,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves a meeting's letter code counts to voting-service, for the minutes that auditors read. */
+/** Reports to voting-service how many printed voting codes a meeting issued, for its minutes. */
 @Path("/internal/v1/spaces/{spaceId}/meetings/{meetingId}/letter-codes")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The code of a letter: 80 random bits as 16 symbols of Crockford's Base32. */
+/** The voting code printed in a postal letter: 80 random bits in Crockford's Base32. */
 record LetterCode(String symbols) {
 
     private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";

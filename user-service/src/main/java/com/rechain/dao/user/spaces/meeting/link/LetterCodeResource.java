@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Gives out and counts the codes of a meeting's letters over HTTP. */
+/** Issues and counts the voting codes that are printed in the postal letters for a meeting. */
 @Path("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/letter-codes")
 @Tag(name = "spaces")
 @Authenticated

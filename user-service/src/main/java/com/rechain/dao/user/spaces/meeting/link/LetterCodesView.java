@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** New codes. They are shown once: only their hashes are stored. */
+/** New voting codes for postal letters. They are shown once: only their hashes are stored. */
 @Schema(name = "LetterCodes")
 public record LetterCodesView(List<Item> items) {
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Exports when a person first used their meeting links, and deletes the links when the account is
- * closed. The codes of letters stay, because the minutes count them.
+ * closed. Codes printed in postal letters stay, because the minutes count them.
  */
 @ApplicationScoped
 class MeetingLinkData implements PersonalData, AccountClosingStep {
@@ -32,7 +32,7 @@ class MeetingLinkData implements PersonalData, AccountClosingStep {
         this.primary = primary;
     }
 
-    /** The links of the person to one meeting. */
+    /** A person's use of one meeting's links. {@code letters} counts the codes printed for them. */
     record Use(UUID meetingId, int letters, @Nullable Instant firstUsedAt) {}
 
     @Override

@@ -25,7 +25,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Exchanges a letter code for a link, and a link for an access token, rechecking each time. */
+/** Exchanges a printed code for a personal meeting link, and such a link for an access token. */
 @ApplicationScoped
 class MeetingLinkExchange {
 

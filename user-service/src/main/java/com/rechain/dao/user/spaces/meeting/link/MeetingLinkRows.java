@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The SQL of {@code meeting_link}. */
+/** Stores the codes printed in letters for a meeting, and the first use of each meeting link. */
 final class MeetingLinkRows {
 
     private static final String KEY = " WHERE meeting_id = ? AND account_id = ? AND link_id = ?";

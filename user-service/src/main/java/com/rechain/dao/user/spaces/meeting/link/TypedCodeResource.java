@@ -18,7 +18,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Exchanges the code of a letter for the link to its meeting, over HTTP. */
+/** Exchanges the code printed in a postal letter for the member's personal meeting link. */
 @Path("/api/v1/letter-codes")
 @Tag(name = "links")
 @Produces(MediaType.APPLICATION_JSON)

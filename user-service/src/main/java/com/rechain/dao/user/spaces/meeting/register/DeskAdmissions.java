@@ -29,10 +29,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes an invitee a member at a meeting's check-in desk. The member replaces the invitation in
- * running votes. An invitee with an account joins with that account. For any other, the membership
- * is reserved: mails and the invitation link keep working, and the owner of the email address can
- * take it over.
+ * Makes an invitee a member when they check in at a meeting. The member replaces the invitation in
+ * running votes. An invitee with an account joins with that account. Others get a membership
+ * without sign-in, which the owner of the invited email address can take over later; mails and the
+ * invitation link keep working.
  */
 @ApplicationScoped
 class DeskAdmissions {

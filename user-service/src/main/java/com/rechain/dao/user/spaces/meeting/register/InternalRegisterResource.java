@@ -21,7 +21,9 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves a space's current members and invitees, with names and weights, to other services. */
+/**
+ * Serves a space's members and invitees to other services, and extends invitations for meetings.
+ */
 @Path("/internal/v1/spaces/{spaceId}/register")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

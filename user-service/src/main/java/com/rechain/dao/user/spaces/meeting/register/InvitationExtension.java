@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.stream.Gatherers;
 
 /**
- * Keeps current and future invitations from expiring between the notice of a meeting and its end,
- * so that invitees do not lose their vote. Every mailing about the meeting requests this, including
- * a postponement.
+ * Extends current and future invitations past the end of an announced meeting, so that invitees do
+ * not lose their vote. It is called for every mailing about the meeting, including a postponement.
  */
 @ApplicationScoped
 class InvitationExtension {

@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the members and invitees of a space. It reads the primary, because a new member is checked
- * in with the next request.
+ * Lists the members and invitees of a space for a meeting. It reads the primary, because a member
+ * who was just admitted is checked in with the next request.
  */
 @ApplicationScoped
 class Register {

@@ -74,7 +74,6 @@ public class RegisterResource {
                     @PlainText(min = 1, max = 100)
                     @Nullable String name) {
 
-        /** Normalizes the name. */
         public DeskAdmissionRequest {
             name = name == null ? null : WrittenText.cleanLine(name);
         }

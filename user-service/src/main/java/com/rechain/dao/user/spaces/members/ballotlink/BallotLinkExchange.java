@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Exchanges ballot links for access tokens. It writes nothing and repeats all checks each time. */
+/** Exchanges an emailed voting link for an access token. Writes nothing, and always rechecks. */
 @ApplicationScoped
 class BallotLinkExchange {
     private final LinkHolders holders;

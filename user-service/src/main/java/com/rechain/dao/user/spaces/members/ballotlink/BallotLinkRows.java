@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The rows behind ballot links, in the primary database. */
+/** Stores and checks the {@code mail_link} rows from which personal voting links are derived. */
 @ApplicationScoped
 public class BallotLinkRows {
     // Ignores links older than the membership or for another email, even if they were not revoked.

@@ -12,7 +12,7 @@ import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.Unknown;
 import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome.VoteOver;
 import jakarta.ws.rs.core.Response;
 
-/** The responses to people who present a personal link or the code of a letter. */
+/** Maps the result of presenting a personal link or a printed code to an HTTP response. */
 public final class ExchangeResponses {
 
     private ExchangeResponses() {}

@@ -11,9 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 
-/**
- * Finds the member that a personal link belongs to, and checks that the link still gives access.
- */
+/** Finds the member that a personal voting link belongs to, and checks that it is still valid. */
 @ApplicationScoped
 public class LinkHolders {
 

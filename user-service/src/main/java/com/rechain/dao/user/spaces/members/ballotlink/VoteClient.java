@@ -58,9 +58,8 @@ public class VoteClient {
     }
 
     /**
-     * Finds the number of a proposal that has weight amounts and still needs an electorate, which
-     * prevents a change of decimals.
-     *
+     * Returns the number of a proposal that prevents changing the weight decimals: its rules
+     * contain a weight, and its voters are not frozen yet.
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the links for accepting invitations, and mails them to invited email addresses. */
+/** Creates and mails the links for accepting invitations, and tracks the daily mail limit. */
 @ApplicationScoped
 public class InvitationMails implements InvitationResender {
     /** The maximum number of invitation mails per space in 24 hours. */

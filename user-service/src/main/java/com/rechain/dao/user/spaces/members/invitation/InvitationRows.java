@@ -154,7 +154,6 @@ public final class InvitationRows {
                         .update(connection);
     }
 
-    /** Reads a whole row of the table. */
     public static Invitation invitation(ResultSet row) throws SQLException {
         return new Invitation(
                 Columns.id(row, "id"),

@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Computes the tokens of open links: the invitation's id and 16 bytes of an HMAC of it, in
- * base64url. So owners can copy a link again, and no token has to be stored with its invitation.
+ * Computes the tokens of invitation links that anyone can use: the invitation's id and 16 bytes of
+ * its HMAC, in base64url. So owners can copy a link again, and no token is stored.
  */
 @Singleton
 public class OpenLinks {
@@ -28,7 +28,6 @@ public class OpenLinks {
         proofs = HmacSha256.withKey(PURPOSE + config.keyEncryptionKey());
     }
 
-    /** The token of an invitation. */
     public String token(UUID invitationId) {
         byte[] id = Ids.toBytes(invitationId);
         byte[] token = Arrays.copyOf(id, 2 * HALF);

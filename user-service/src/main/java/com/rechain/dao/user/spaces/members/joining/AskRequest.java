@@ -14,7 +14,6 @@ public record AskRequest(
                         description = "A few words for those who decide")
                 @PlainText(max = 1000, lines = true)
                 @Nullable String message) {
-    /** Normalizes the text. */
     public AskRequest {
         message = message == null ? null : WrittenText.clean(message);
     }

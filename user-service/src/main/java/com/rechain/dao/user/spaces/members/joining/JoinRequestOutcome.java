@@ -17,7 +17,6 @@ sealed interface JoinRequestOutcome {
     /** The request was refused or withdrawn, or there is none any more. */
     record Ended() implements JoinRequestOutcome {}
 
-    /** The person is a member. */
     record AlreadyMember() implements JoinRequestOutcome {}
 
     /** Everyone can join at once. */

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves the current standing of mail recipients in their spaces to notification-service. */
+/** Reports to notification-service whether mail recipients are members, invited or banned. */
 @Path("/internal/v1/standings")
 @InternalOnly
 @Produces(MediaType.APPLICATION_JSON)

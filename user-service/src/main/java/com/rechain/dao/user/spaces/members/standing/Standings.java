@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Reads the standings of accounts in spaces from the primary, in at most four queries. */
+/** Reads whether accounts are members, invited, asking to join or banned, from the primary. */
 @ApplicationScoped
 class Standings {
     private static final String NOT_PRIVATE =

@@ -27,8 +27,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Builds the overview of a space from the data that all viewers share and the viewer's own
- * membership.
+ * Builds and caches the overview of a space. The JSON that all viewers share is cached once, and
+ * the viewer's own membership is appended to it.
  */
 @Startup
 @ApplicationScoped

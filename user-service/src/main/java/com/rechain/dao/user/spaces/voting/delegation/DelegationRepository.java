@@ -51,9 +51,7 @@ class DelegationRepository {
                         c, delegator.spaceId(), delegator.accountId(), delegator.effectiveAt()));
     }
 
-    /**
-     * Appends a set, and settles the ledger: no later change takes effect at or before its instant.
-     */
+    /** Stores the delegates for one scope. Later changes can only take effect after this one. */
     void append(
             Delegator delegator,
             ScopeView scope,

@@ -77,9 +77,8 @@ public final class DelegationRows {
     }
 
     /**
-     * For an occasion, all delegations of the members who have ever delegated to {@code
-     * delegateId}. Those to other delegates are needed too: how much the delegate gets depends on
-     * them.
+     * For an occasion (a proposal and its topics), all delegations of the members who have ever
+     * delegated to {@code delegateId}. Their other delegations affect how much that delegate gets.
      */
     public static List<LiveDelegation> byDelegatorsOf(
             Connection connection, UUID spaceId, UUID delegateId, Occasion occasion, Instant at)

@@ -57,7 +57,6 @@ public record ScopeView(
         };
     }
 
-    /** The view of a stored scope. */
     public static ScopeView of(Scope scope) {
         return switch (scope) {
             case Scope.Topic(String label) -> new ScopeView(Kind.TOPIC, label, null);

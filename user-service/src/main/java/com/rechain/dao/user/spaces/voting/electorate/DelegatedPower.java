@@ -29,7 +29,6 @@ public record DelegatedPower(
                 @Nullable NothingReceived receivedZeroBecause) {
     private static final int MAX_LISTED = 500;
 
-    /** One delegation. */
     @Schema(name = "DelegatedPowerEdge")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Edge(

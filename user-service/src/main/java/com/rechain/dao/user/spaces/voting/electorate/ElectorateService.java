@@ -24,8 +24,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the voters and their weights at an instant. The ledger is settled through that instant
- * first, so that all pages and all repeated requests show the same electorate.
+ * Exports the voters and their weights at a past instant. It first blocks later changes from taking
+ * effect at or before that instant, so that all pages and repeated requests agree.
  */
 @ApplicationScoped
 public class ElectorateService {

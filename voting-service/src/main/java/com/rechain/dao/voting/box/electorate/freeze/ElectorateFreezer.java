@@ -30,8 +30,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Freezes electorates, and retries or cancels a vote if that fails. Any number of instances may run
- * this at once, because only the holder of the lease can write.
+ * Freezes electorates (stores who may vote with what weight) when votes start. If that fails, it
+ * retries or cancels the vote. Any number of instances may run this at once, because only the
+ * holder of the lease can write.
  */
 @ApplicationScoped
 public class ElectorateFreezer {

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The payload of electorate.ready.v1. */
+/** The payload of electorate.ready.v1: a vote's voters and weights as of {@code at} are frozen. */
 record ElectorateReady(
         UUID proposalId,
         UUID spaceId,

@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Freezes the electorates of votes that have started. Each instance freezes one at a time in each
- * lane.
+ * Freezes the electorates of votes that have started. An instance has one worker for votes of
+ * members and one for token votes; each freezes one electorate at a time.
  */
 @ApplicationScoped
 public class ElectorateScheduler {

@@ -62,7 +62,6 @@ final class ElectorateTotals {
         return tree.size();
     }
 
-    /** How many of the voters have only delegated weight. */
     long proxies() {
         return proxies;
     }

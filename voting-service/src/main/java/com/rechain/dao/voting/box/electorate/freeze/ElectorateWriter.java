@@ -128,8 +128,9 @@ final class ElectorateWriter implements ElectorateSink {
     }
 
     /**
-     * Adds the voters of a small electorate to voter_space; returns whether it did. Large ones are
-     * added after the vote opens. A row without an electorate entry is harmless.
+     * Records in voter_space that these voters have a vote in the space, if they are few; returns
+     * whether it did. Larger electorates are recorded after the vote opens. A row without an
+     * electorate entry is harmless.
      */
     private boolean listVotersIfFew() {
         int maxVoters = Math.min(context.config().chunkSize(), SecretLimits.VOTERS);
@@ -151,7 +152,7 @@ final class ElectorateWriter implements ElectorateSink {
                 : Optional.of(Failure.TRUSTEES_LEFT);
     }
 
-    /** Stores the credentials, and returns the write that stores the election. */
+    /** Stores a secret vote's credentials, and returns the write that stores its election keys. */
     private SqlFunction<Connection, ?> prepareElection() {
         SecretVoteSetup.PendingElection election = context.elections().prepare(box);
         writes.writeInChunks(totals.sortedIds(), election::addCredentials);

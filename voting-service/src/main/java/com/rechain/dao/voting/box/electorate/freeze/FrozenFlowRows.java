@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL that writes the flows of an electorate. */
+/** The SQL that writes an electorate's flows: amounts of delegated weight, with their paths. */
 final class FrozenFlowRows {
     private static final String INSERT =
             """

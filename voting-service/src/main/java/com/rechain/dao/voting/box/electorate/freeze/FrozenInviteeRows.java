@@ -40,7 +40,6 @@ final class FrozenInviteeRows {
         return Sql.of(CLEAR).with(proposalId, limit).update(connection);
     }
 
-    /** Marks the box as one with invitees. */
     static void mark(Connection connection, UUID proposalId) throws SQLException {
         Sql.of(MARK).with(proposalId).update(connection);
     }

@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The SQL that finds the invitees of electorates and assigns them to accounts. */
+/**
+ * The SQL for invitees: people who may vote because they had an open invitation when the vote
+ * began. An invitee is claimed when an account takes over that vote.
+ */
 public final class InviteeRows {
 
     private static final String BY_INVITATIONS =

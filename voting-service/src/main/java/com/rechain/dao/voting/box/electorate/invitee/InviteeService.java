@@ -22,9 +22,9 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 
 /**
- * Admits people who have accepted an invitation to the open votes that include invitees. It calls
- * user-service on demand, so a person can vote immediately after accepting. All methods block and
- * are idempotent.
+ * Adds people who have accepted an invitation to the electorates of open votes in which invitees
+ * may vote. It calls user-service on demand, so a person can vote immediately after accepting. All
+ * methods block and are idempotent.
  */
 @ApplicationScoped
 public class InviteeService {

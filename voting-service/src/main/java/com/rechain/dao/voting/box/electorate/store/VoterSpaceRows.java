@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL that stores in which spaces people have had a vote. */
+/** Stores the spaces in which each person has been eligible to vote. */
 public final class VoterSpaceRows {
     // The hint makes each shard commit its own rows. Only Vitess reads it.
     private static final String ADD =

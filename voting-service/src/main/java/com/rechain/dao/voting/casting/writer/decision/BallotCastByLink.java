@@ -6,7 +6,10 @@ import com.rechain.dao.voting.box.ballot.Receipt;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
 
-/** The event ballot.cast-by-link.v1, which triggers a mail to the voter. It omits the choice. */
+/**
+ * The event ballot.cast-by-link.v1: a ballot was cast through a personal link in a mail. It
+ * triggers a confirmation mail to the voter, and omits the choice.
+ */
 final class BallotCastByLink {
     private static final String TYPE = "ballot.cast-by-link.v1";
     private static final String PAYLOAD =

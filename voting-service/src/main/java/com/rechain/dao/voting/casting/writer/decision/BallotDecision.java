@@ -36,7 +36,7 @@ public sealed interface BallotDecision {
     /** A signed ballot has the wrong revision; {@code expected} is the right one. */
     record WrongRevision(int expected) implements Refusal {}
 
-    /** A proxy holder's ballot never replaces the giver's own. */
+    /** The represented member has voted in person, and a proxy holder cannot replace that. */
     record GiverVoted() implements Refusal {}
 
     /** The voter is not in the electorate. */

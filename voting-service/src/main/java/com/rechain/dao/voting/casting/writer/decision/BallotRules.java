@@ -63,8 +63,7 @@ public final class BallotRules {
             return weight.signum() == 0 ? new NoWeightLeft() : new First(weight);
         }
         if ((current.holderId() == null) != (cast.holderId() == null)) {
-            // A giver's first own ballot replaces the proxy's; it does not count as a change of
-            // vote.
+            // A member's own ballot replaces their proxy holder's; that is not a change of vote.
             return cast.holderId() == null
                     ? new Replace(current, weight)
                     : new BallotDecision.GiverVoted();
@@ -79,8 +78,9 @@ public final class BallotRules {
     }
 
     /**
-     * Adjusts the decision on a proxy holder's ballot for a giver. If the holder's own ballot
-     * already carries that weight, even the first separate ballot counts as a change of vote.
+     * Adjusts the decision on a ballot that a proxy holder casts for another member. If the
+     * holder's own ballot already carries that weight, even the first separate ballot counts as a
+     * change of vote.
      */
     static BallotDecision afterHoldersOwn(
             BallotDecision decision,

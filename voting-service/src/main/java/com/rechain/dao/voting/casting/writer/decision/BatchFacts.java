@@ -12,13 +12,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The data that a transaction has read and locked before it decides a batch.
- *
- * @param weights the current weight of each locked entry: the voters, and the delegates who may
- *     lose weight to them
+ * The data that a transaction has read and locked before it decides a batch of ballots.
+ * @param weights the current weight of each locked electorate entry: the voters, and the delegates
+ * who may lose weight to them
  * @param current the current ballots of these voters and delegates
  * @param keys the idempotency keys that were used before
- * @param liveFlows by voter, the flows that end when this voter casts a first ballot
+ * @param liveFlows by voter, the delegated weight that this voter's first ballot takes back
  */
 public record BatchFacts(
         Map<UUID, BoxStatus> boxes,

@@ -109,7 +109,7 @@ public final class BatchPlan {
         BallotDecision decision =
                 BallotRules.decide(cast, box, weights.get(cast.key()), ballots.get(cast.key()));
         UUID holderId = cast.holderId();
-        // The giver's flow ends at the holder, whose entry is therefore locked too.
+        // The holder's ballot is locked too, because the represented member delegates to them.
         return holderId == null
                 ? decision
                 : BallotRules.afterHoldersOwn(

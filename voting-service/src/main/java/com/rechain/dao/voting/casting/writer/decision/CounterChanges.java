@@ -8,10 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The changes that a batch makes to the counters. A ballot without weight is stored but not
- * counted.
- */
+/** Sums a batch's changes to the tally counters. A ballot without weight is not counted. */
 final class CounterChanges {
     private final Map<Counter, Count> changes = new TreeMap<>();
 

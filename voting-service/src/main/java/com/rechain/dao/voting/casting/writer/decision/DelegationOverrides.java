@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The delegated weight that the voters of a batch take back by voting in person. A flow of weight
- * ends once, with the first ballot of a voter on its path. The losses of each delegate are added
- * up.
+ * Collects the delegated weight that the voters of a batch take back by voting in person. A flow
+ * (weight on its way along a chain of delegates) ends once, with the first ballot of a voter on its
+ * path. The losses of each delegate are added up.
  */
 public final class DelegationOverrides {
     private final Map<BallotKey, List<LiveFlow>> liveFlows;
@@ -22,9 +22,7 @@ public final class DelegationOverrides {
     private final SortedMap<BallotKey, BigInteger> entries = new TreeMap<>();
     private final List<BallotReweighted> ballots = new ArrayList<>();
 
-    /**
-     * @param liveFlows the live flows, by the voters on their paths
-     */
+    /** Takes the flows that have not ended yet, keyed by each voter on their paths. */
     DelegationOverrides(Map<BallotKey, List<LiveFlow>> liveFlows) {
         this.liveFlows = liveFlows;
     }

@@ -9,8 +9,7 @@ import com.rechain.dao.voting.box.ballot.TallyRows;
 import java.util.Optional;
 
 /**
- * Decides whether new ballots move the end of a vote, by the rules of its box.
- *
+ * Decides whether new ballots end a vote early or extend it, according to the vote's rules.
  * @param counted the tally without the new ballots; it is not changed
  */
 public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {

@@ -17,9 +17,6 @@ final class BallotDeadlines {
     private final Thread thread;
     private volatile boolean stopping;
 
-    /**
-     * @param limit how long each ballot may wait for its response
-     */
     BallotDeadlines(Duration limit) {
         this.limit = limit;
         this.thread = Thread.ofPlatform().daemon().name("ballot-deadlines").unstarted(this::run);

@@ -106,7 +106,7 @@ final class BatchLockRows {
     }
 
     /**
-     * @param requestKey an idempotency key that is looked up for each voter; empty for none
+     * Locks electorate entries. Also looks up the idempotency key {@code requestKey}, unless empty.
      */
     static Entries lockEntries(Connection connection, Collection<BallotKey> keys, String requestKey)
             throws SQLException {

@@ -25,8 +25,6 @@ public interface BatchStore {
      */
     Optional<Written> findWritten(BatchPlan plan) throws SQLException;
 
-    /**
-     * @param freshness microseconds on the primary's clock after the commit
-     */
+    /** A committed batch; {@code freshness} is the primary's time afterwards, in microseconds. */
     record Written(List<CastOutcome> outcomes, long freshness) {}
 }

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a plan in one round trip, with one statement for each kind of row. */
+/** Writes a decided batch of ballots in one round trip, with one statement per kind of row. */
 final class BatchWriteRows {
     private static final String REVISION =
             "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt, address, signature) VALUES ";
@@ -80,8 +80,8 @@ final class BatchWriteRows {
         plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
         plan.changesOfSender().forEach(receipt -> statements.add(sender(receipt)));
         List<Sql> last = consequences(plan, shard, now);
-        // Overrides must follow the ballots that they change. Counters go last, because all writers
-        // contend for their locks.
+        // Delegated weight is taken back (overrides) only after the ballots are written. Counters
+        // go last, because all writers contend for their locks.
         boolean isSplit = !plan.overrides().flows().isEmpty();
         int[] affected =
                 send(

@@ -3,7 +3,7 @@ package com.rechain.dao.voting.casting.writer.sql;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
 import java.sql.SQLException;
 
-/** The connection was lost during the commit, so the plan may or may not be written. */
+/** The connection was lost during the commit, so the batch of ballots may or may not be stored. */
 public final class CommitUnknownException extends SQLException {
     private static final long serialVersionUID = 1L;
 

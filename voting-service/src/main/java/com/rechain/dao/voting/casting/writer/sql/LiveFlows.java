@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the live flows of voters. A flow changes only under the lock of its target's entry, and it
- * can only end. So a read without locks finds all flows that may matter, and a read under the locks
- * of all targets is exact.
+ * Reads the live flows of voters: delegated weight that has not been taken back. A flow changes
+ * only under the lock of its delegate's electorate entry, and it can only end. So a read without
+ * locks finds all flows that may matter, and a read under those locks is exact.
  */
 final class LiveFlows {
     private static final String LIVE =

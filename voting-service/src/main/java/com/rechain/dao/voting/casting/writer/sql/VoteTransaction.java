@@ -36,7 +36,7 @@ public final class VoteTransaction implements BatchStore {
     private final int shard;
 
     /**
-     * @param shard the shard of the tally's counters that this writer changes
+     * {@code shard} selects this writer's rows of the tally counters, which spreads their locks.
      */
     public VoteTransaction(AgroalDataSource primary, Clock clock, PrimaryTime time, int shard) {
         this.time = time;

@@ -18,12 +18,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what an auditor's link may read. A wrong secret, an expired link and a vote outside the
- * scope all get the same error.
+ * Checks what an auditor may read with a secret link, without an account. A wrong secret, an
+ * expired link and a vote outside the link's scope all get the same error.
  */
 @ApplicationScoped
 public class AuditAccess {
-    /** The header that has the secret. */
+    /** The HTTP header that carries the link's secret. */
     public static final String HEADER = "Auditor-Link";
 
     public static final String SECRET = "What follows the # in an auditor's link";

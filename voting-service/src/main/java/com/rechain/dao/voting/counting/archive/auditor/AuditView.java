@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** The contents of an auditor's link. */
+/** The votes and meetings that an auditor may read with a secret link. */
 @Schema(name = "Audit")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record AuditView(

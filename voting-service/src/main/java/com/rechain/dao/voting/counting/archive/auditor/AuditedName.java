@@ -2,5 +2,5 @@ package com.rechain.dao.voting.counting.archive.auditor;
 
 import java.util.UUID;
 
-/** A person's current name. It cannot be verified, because the public log has no names. */
+/** A person's current name, shown to an auditor. It cannot be verified: the log has no names. */
 public record AuditedName(UUID id, String name) {}

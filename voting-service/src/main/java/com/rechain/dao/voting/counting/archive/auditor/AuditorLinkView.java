@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An auditor's link. */
+/** A secret link by which an auditor reads results without an account. */
 @Schema(name = "AuditorLink")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record AuditorLinkView(

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores auditors' links; a vote or meeting has at most one. Reads use the primary, so a revocation
- * takes effect at once.
+ * Stores the secret links by which auditors read results without an account; a vote or meeting has
+ * at most one. Reads use the primary, so a revocation takes effect at once.
  */
 @ApplicationScoped
 class AuditorLinks {

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the facts from which the web app writes the minutes of a vote. */
+/** Collects the facts from which the web app writes the minutes of a vote for an auditor. */
 @ApplicationScoped
 class VoteMinutes {
     /** The proposal's fields that appear in minutes; the author and the actions do not. */

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A change of a member's weight, from the log of the space. */
+/** A change of a member's voting weight, as shown to an auditor. */
 @Schema(name = "AuditedWeightChange")
 @JsonInclude(JsonInclude.Include.ALWAYS)
 record WeightChangeView(

@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that one request has made about one member, such as an arrival with the end of the
- * member's proxy. They are undone together.
+ * The entries that one request has added to a meeting's attendance log about one member, such as an
+ * arrival with the end of the member's proxy. They are undone together.
  */
 public record DeskAct(List<JournalEntry> entries) {
 

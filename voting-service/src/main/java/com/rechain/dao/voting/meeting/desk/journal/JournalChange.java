@@ -17,9 +17,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which entries one request adds to a journal. A request that changes nothing adds none,
- * and a refusal is thrown as a problem. Pure.
- *
+ * Decides which entries one request adds to a meeting's journal (its log of check-ins and proxies).
+ * A request that changes nothing adds none, and a refusal is thrown as a problem. Pure.
  * <p>A single officer cannot change a vote by backdating or undoing a line. Such a request is kept
  * as a correction, and is applied when a second officer confirms it.
  */
@@ -101,7 +100,7 @@ public final class JournalChange {
         enter(JournalLine.Kind.OUT, member);
     }
 
-    /** A proxy that its giver enters is in force at once. Any other waits for a second officer. */
+    /** Enters a proxy. It waits for a second officer unless the member enters it now themselves. */
     public void giveProxy(UUID member, UUID holder) {
         window.requireOpen();
         if (member.equals(holder)) {

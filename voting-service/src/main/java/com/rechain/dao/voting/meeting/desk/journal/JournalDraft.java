@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A journal together with the entries that one request has added to it so far. */
+/** A meeting's attendance log (journal), with the entries that one request has added so far. */
 final class JournalDraft {
     /** Keeps one member from filling the journal. The desk can still enter lines about them. */
     static final int MAX_OWN_ENTRIES = 100;

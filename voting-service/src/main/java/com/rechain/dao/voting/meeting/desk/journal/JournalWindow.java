@@ -9,8 +9,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a meeting accepts journal entries at a given time, and throws a problem if not.
- *
+ * Checks that a meeting accepts check-ins or proxies at this time, and throws a problem if not.
  * @param heldAt when it happened, if the entry is backdated
  */
 record JournalWindow(FloorState floor, Instant now, @Nullable Instant heldAt) {

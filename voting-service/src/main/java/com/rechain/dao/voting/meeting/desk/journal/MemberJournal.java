@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The journal lines about one member. Each change of presence or proxy is a separate line. */
+/** One member's lines in a meeting's attendance log: one for each change of presence or proxy. */
 record MemberJournal(UUID memberId, Journal journal) {
 
     static MemberJournal of(UUID memberId, Stream<JournalLine> all) {

@@ -4,9 +4,8 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * The time for which a member has given a proxy to one holder.
- *
- * @param until the first instant without it; {@link Instant#MAX} if it still holds
+ * The period in which {@code holder} represents {@code giver} at a meeting.
+ * @param until the first instant without the proxy; {@link Instant#MAX} if it is still in force
  */
 record ProxyPeriod(UUID giver, UUID holder, Instant from, Instant until) {
 

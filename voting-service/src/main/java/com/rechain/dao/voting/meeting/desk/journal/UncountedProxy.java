@@ -18,7 +18,7 @@ public record UncountedProxy(
         @Schema(description = "The vote that began before the proxy, for GIVEN_DURING_VOTE")
                 @Nullable UUID proposalId) {
 
-    /** The possible reasons. HOLDER_GAVE_PROXY occurs only in journals from release 84c56053. */
+    /** The possible reasons. HOLDER_GAVE_PROXY occurs only in data from release 84c56053. */
     @Schema(name = "UncountedProxyCause")
     public enum Cause {
         UNCONFIRMED,

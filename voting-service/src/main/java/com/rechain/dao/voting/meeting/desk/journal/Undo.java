@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the entries that undo one act and restore the member's earlier state. A refusal is
- * thrown as a problem. Pure.
+ * Computes the entries that undo one act (a request's entries about one member) in a meeting's
+ * attendance log, and restore the member's earlier state. A refusal is thrown as a problem. Pure.
  */
 final class Undo {
     private final DeskState desk;
@@ -25,7 +25,7 @@ final class Undo {
     private final List<DeskAct> later;
 
     /**
-     * @param number the number of any entry of the act; the act must not be undone yet
+     * Prepares to undo the act that contains entry {@code number}, which must not be undone yet.
      */
     Undo(DeskState desk, int number) {
         this.desk = desk;

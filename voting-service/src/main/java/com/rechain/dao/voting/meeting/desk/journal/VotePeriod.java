@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The period during which the journal's attendance counts for a vote. */
+/** The period of a meeting's vote: members who are checked in during it count as attending. */
 public record VotePeriod(Instant start, Instant end) {
 
     /**

@@ -8,9 +8,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One open stream. It sends one event at a time and keeps only the newest one waiting, so a slow
- * client skips outdated events. Any thread may call the methods; they do their work on the event
- * loop of the connection.
+ * One client's open stream of server-sent events. It sends one event at a time and keeps only the
+ * newest one waiting, so a slow client skips outdated events. Any thread may call the methods; they
+ * do their work on the event loop of the connection.
  */
 public final class StreamSubscriber {
     /** A comment, which clients ignore. */

@@ -11,7 +11,7 @@ public record PictureSize(int width, int height) {
     /** The maximum side length of a WebP. */
     private static final double LONGEST_SIDE = 16_383;
 
-    /** The size after the picture was turned upright. Refuses too many pixels. */
+    /** The full size, upright. Throws {@link RefusedException} if it has too many pixels. */
     public static PictureSize whole(int width, int height, boolean isOnItsSide) {
         if ((long) width * height > FileCheck.MAX_PIXELS) {
             throw new RefusedException(

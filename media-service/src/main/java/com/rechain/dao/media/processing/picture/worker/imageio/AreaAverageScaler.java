@@ -4,7 +4,7 @@ import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
 import java.awt.image.Raster;
 import java.util.Arrays;
 
-/** Shrinks a picture line by line, so that it needs little more memory than the picture itself. */
+/** Shrinks a picture by averaging areas, line by line to need little extra memory. */
 final class AreaAverageScaler {
     private final Raster source;
     private final PictureSize target;

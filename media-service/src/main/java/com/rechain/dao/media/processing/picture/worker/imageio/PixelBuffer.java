@@ -17,7 +17,7 @@ record PixelBuffer(int width, int height, int bands, byte[] values) {
         return new AreaAverageScaler(source, target, hasAlpha).samples();
     }
 
-    /** Turns the picture upright. */
+    /** Rotates and flips the picture according to its EXIF {@code orientation}, 1 to 8. */
     PixelBuffer upright(int orientation) {
         boolean isTurned = orientation >= 5;
         int newWidth = isTurned ? height : width;

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Drops the privileges that this process does not need, so that an exploit in a picture can do
- * little. For Linux; elsewhere only the time limit of the service protects it.
+ * Drops the privileges of the process that decodes pictures, so that an exploit in a picture can do
+ * little. Linux only; elsewhere just the service's timeout applies.
  */
 public final class ProcessLimits {
     private static final int FILE_SIZE = 1;

@@ -30,6 +30,7 @@ public record OutboxMessage(
         }
     }
 
+    /** The length in UTF-8 bytes; 0 for a text that is too short to exceed the limit. */
     private static int utf8Length(String text) {
         return text.length() <= LARGEST_PAYLOAD / 3 ? 0 : text.getBytes(UTF_8).length;
     }

@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reads and writes the outbox table. */
+/**
+ * The SQL for the outbox table, which holds events until they are sent to Kafka. A row's lane is
+ * its shard slot; each relay handles one part of the lanes.
+ */
 public final class OutboxRows {
     private static final String INSERT =
             "INSERT INTO outbox (aggregate_id, lane, event_id, type, occurred_at, traceparent, payload) VALUES ";
@@ -71,8 +74,9 @@ public final class OutboxRows {
     }
 
     /**
-     * The rows of these messages, in order. Empty if other events of their aggregates are waiting
-     * or the lease is taken. Use it only outside a transaction, and for an outbox with one part.
+     * Finds the rows of these messages, in order. Empty if other events of their aggregates are
+     * waiting, or a relay or a backup holds the lease. Use it only outside a transaction, and for
+     * an outbox with one part.
      */
     static List<Waiting> onlyWaiting(Connection connection, List<OutboxMessage> messages)
             throws SQLException {
@@ -129,7 +133,7 @@ public final class OutboxRows {
         return rows;
     }
 
-    /** The WHERE clause of a part. A single part needs none, so the order's index is enough. */
+    /** The WHERE clause that selects a part's lanes; empty if there is only one part. */
     private static String laneCondition(int part, int parts) {
         return parts == 1 ? "" : " WHERE lane IN " + ShardSlot.list(part, parts);
     }

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
-/** Determines how fresh the data for the current request must be. */
+/** Determines how fresh data must be, so that the current caller reads their own writes. */
 @ApplicationScoped
 public class Freshness {
     private static final String LAST_WRITE = Freshness.class.getName();
@@ -40,8 +40,8 @@ public class Freshness {
     }
 
     /**
-     * The answer must include every commit before this instant, in microseconds: the caller's last
-     * write, or what its freshness token names, if that is later. 0 outside a request.
+     * The time, in microseconds, up to which the response must include all commits: the caller's
+     * last write or the time in its freshness token, whichever is later. 0 outside a request.
      */
     public long required() {
         RoutingContext request = request();

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Adds a freshness token to the response of every successful write, and records the caller's write.
- * Runs after the resource, so after the commit of its transaction.
+ * Adds the commit time (a freshness token) to the response of every successful write, and records
+ * the caller's write, so that later reads include it. Runs after the resource, so after the commit
+ * of its transaction.
  */
 @Provider
 public class FreshnessFilter implements ContainerResponseFilter {

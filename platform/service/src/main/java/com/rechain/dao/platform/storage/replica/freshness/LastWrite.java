@@ -2,9 +2,8 @@ package com.rechain.dao.platform.storage.replica.freshness;
 
 /**
  * The time of a caller's last write.
- *
  * @param micros the primary's time after the commit; 0 if there was no recent write
- * @param certain false if only this instance could be asked, not all of them
+ * @param certain false if a write through another instance may be missing
  */
 record LastWrite(long micros, boolean certain) {
     static final LastWrite NONE = new LastWrite(0, true);

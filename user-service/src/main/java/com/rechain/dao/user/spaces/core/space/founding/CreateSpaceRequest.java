@@ -90,7 +90,6 @@ public record CreateSpaceRequest(
                 @Valid
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable TokenRequest token) {
-    /** Normalizes the texts. */
     public CreateSpaceRequest {
         // The name may be null here; validation runs later and reports it.
         if (name != null) {

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 /** Turns the request for a new space into the values to store. */
 public interface Founding extends KindSpecific {
     /**
-     * Makes any remote calls now, outside a transaction. The supplier may still refuse the request.
-     * It does not run for a repeated request, which therefore gets its stored answer.
+     * Makes any remote calls now, outside a transaction. The returned supplier may still reject the
+     * request. An idempotent retry skips the supplier and gets the stored response.
      */
     Supplier<NewSpace> prepare(CreateSpaceRequest request, UUID founder);
 

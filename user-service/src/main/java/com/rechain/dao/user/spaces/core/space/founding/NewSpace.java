@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a space to create.
- *
+ * @param ballotLinks whether members can vote by an emailed link, without signing in
  * @param template chooses its first settings; null for the default settings
  * @param timeZone the time zone of its votes, if a template is used; null for the founder's
+ * @param countRepresented whether the quorum counts members for whom a delegate votes
  * @param token the ERC-20 token that gives its weights; null in a member space
  * @param proposalThreshold the weight needed to publish in a token space; null for the default
  */

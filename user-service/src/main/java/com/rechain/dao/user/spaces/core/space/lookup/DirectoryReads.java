@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the public spaces by rank: the operator's choice, official ones, then the largest. */
+/** Lists public spaces by rank: first those an operator featured, then official, then largest. */
 @ApplicationScoped
 public class DirectoryReads {
     private static final int SHOWN = 6;

@@ -50,7 +50,7 @@ public class SpaceReads {
         return list(freshness.required(), filter, limit, cursor).value();
     }
 
-    /** A page of the public spaces, including every commit up to {@code required}. */
+    /** A page of the public spaces, from data that is at least as new as the given version. */
     Versioned<Page<SpaceView>> list(
             long required, SpaceFilter filter, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
@@ -76,7 +76,7 @@ public class SpaceReads {
                 .orElseThrow(() -> new ProblemException(NotFound.space()));
     }
 
-    /** The space unless it is private, including every commit up to {@code required}. */
+    /** The space unless it is private, from data that is at least as new as the given version. */
     Versioned<Optional<SpaceView>> findNonPrivate(SpaceKey key, long required) {
         return find(required, key, ANONYMOUS);
     }
@@ -99,7 +99,7 @@ public class SpaceReads {
         };
     }
 
-    /** Reads a whole row of the table. */
+    /** Maps a row of the {@code space} table. */
     public static SpaceView view(ResultSet row) throws SQLException {
         return withMembers(row, null);
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.core.space.lookup;
 
-/** Whether a space is in use. */
+/** The status of a space. There is only one: a closed space stays ACTIVE. */
 public enum SpaceStatus {
     ACTIVE
 }

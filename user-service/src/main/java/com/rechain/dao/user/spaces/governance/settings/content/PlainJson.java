@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
     /** Not used. */
     Class<? extends Payload>[] payload() default {};
 
-    /** Checks a map. */
     class Check implements ConstraintValidator<PlainJson, Map<String, Object>> {
         private static final int MAX_TEXT = 4_000;
         private static final int MAX_DEPTH = 8;

@@ -113,7 +113,10 @@ public record Settings(
             @Schema(required = true) @Min(0) @Max(100) int count,
             @Schema(description = "The lowest role that may sign.") @NotNull SpaceRole role) {}
 
-    /** How long the actions of a proposal wait after its success, and who may veto them. */
+    /**
+     * How long the actions of a passed proposal wait, and who may veto them.
+     * @param graceSeconds how long actions can still be executed once they are due
+     */
     @Schema(name = "TimelockSettings")
     public record Timelock(
             @Schema(required = true) @Min(0) @Max(31_536_000) long challengeSeconds,

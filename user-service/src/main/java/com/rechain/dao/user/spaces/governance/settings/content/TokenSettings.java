@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The ERC-20 token of a space, in the format that voting rules use. */
+/** The ERC-20 token of a space. Numbers are strings, as in the JSON of voting rules. */
 @Schema(description = "Only minimum, excluded and delegation can change.")
 public record TokenSettings(
         @Schema(examples = "1") @NotNull String chainId,

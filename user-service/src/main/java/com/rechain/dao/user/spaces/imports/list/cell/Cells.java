@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Trims the texts of cells, and quotes them in messages. */
+/** Trims the cells of uploaded lists, normalizes them for comparing, and quotes them. */
 public final class Cells {
     private static final int MAX_QUOTED_LENGTH = 60;
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}");

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Parses dates just well enough to decide whether they have passed. */
+/** Parses dates in uploaded lists just well enough to compare them. */
 public final class DateCell {
     private static final Pattern YEAR_FIRST =
             Pattern.compile("(\\d{4})[-/.](\\d\\d?)[-/.](\\d\\d?)(?:[T ].*)?");

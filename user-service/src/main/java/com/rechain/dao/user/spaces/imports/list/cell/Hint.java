@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Words in the five languages that hint at what a header or a cell means. They choose the suggested
- * answer to a question, and never make a column the weight by themselves. A star stands for the
- * rest of a word.
+ * Keywords, in the app's five languages, that hint at what a header or cell of an uploaded member
+ * list means. They only choose the answer suggested to the uploader, and never make a column the
+ * weight by themselves. A star is a wildcard.
  */
 public enum Hint {
     /** Headers of votes. */

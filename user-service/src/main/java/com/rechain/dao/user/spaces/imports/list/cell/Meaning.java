@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.imports.list.cell;
 import java.util.Set;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** What a column of a list holds, with the headers that name it. */
+/** What a column of an uploaded member list holds, with its usual headers in five languages. */
 @Schema(name = "ColumnMeaning")
 public enum Meaning {
     USER_ID("id"),
@@ -63,7 +63,7 @@ public enum Meaning {
         return headers.contains(plain);
     }
 
-    /** Whether the column is imported and is not just a register detail. */
+    /** True for the constants before IGNORED; the later ones are only contact and register data. */
     public boolean decidesVote() {
         return compareTo(IGNORED) < 0;
     }

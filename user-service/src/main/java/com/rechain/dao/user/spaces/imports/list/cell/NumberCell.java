@@ -58,7 +58,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
      */
     public static NumberCell of(String cell, String unit) {
         if (SCIENTIFIC.matcher(cell).matches()) {
-            // 1.23457E+11 has lost digits.
+            // Reject numbers such as 1.23457E+11: the spreadsheet has dropped digits.
             BigDecimal value = new BigDecimal(cell.replace(',', '.'));
             return value.scale() < 0 ? NONE : exactly(value);
         }

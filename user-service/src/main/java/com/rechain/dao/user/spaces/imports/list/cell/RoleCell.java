@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a role as the API or the app names it, in any of its languages. */
+/** Parses a role in an uploaded member list, as the API or the app names it in any language. */
 public final class RoleCell {
     private static final Map<SpaceRole, List<String>> NAMES =
             Map.of(

@@ -15,12 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A column with its first cells.
- *
+ * A column of an uploaded member list, with sample cells for guessing what it holds.
  * @param index from 0
  * @param caption its header with the cells above and below that belong to it
+ * @param name the meaning that its header suggests
  * @param cells the non-empty cells of the sample rows
  * @param isOverflow whether it only holds the rest of numbers split at a comma, as in 1,250
+ * @param isLookedUp whether it was joined from another sheet
  */
 public record Column(
         int index,

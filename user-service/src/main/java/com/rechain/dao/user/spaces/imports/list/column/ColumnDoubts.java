@@ -12,9 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the uncertain guesses of {@link ColumnGuess} and suggests the best answers. */
+/**
+ * Finds the columns of an uploaded list that {@link ColumnGuess} may have misjudged, so that the
+ * uploader can be asked, and suggests the best answers.
+ */
 public final class ColumnDoubts {
-    /** An uncertain column. If {@code taken} is null, the list cannot be read without an answer. */
+    /** An uncertain column. {@code taken} applies without an answer; if null, one is required. */
     public record Doubt(
             List<ColumnChoice> choices, ColumnChoice suggested, @Nullable ColumnChoice taken) {}
 

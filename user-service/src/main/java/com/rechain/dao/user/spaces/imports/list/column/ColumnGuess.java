@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides what each column holds. The uploader's choice comes first, then the header, then the
- * content. If two columns fit equally well, it records a doubt instead of deciding.
+ * Guesses what each column of an uploaded member list holds. The uploader's choice comes first,
+ * then the header, then the content. If two columns fit equally well, it records a doubt, which
+ * becomes a question to the uploader.
  */
 public final class ColumnGuess {
     private final List<Column> columns;

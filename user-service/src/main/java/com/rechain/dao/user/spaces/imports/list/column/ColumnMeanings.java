@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What each column of a list holds, as far as it is decided. A later choice replaces an earlier
- * one.
+ * The meaning of each column of an uploaded list, as far as it is decided. A later choice replaces
+ * an earlier one.
  */
 public final class ColumnMeanings {
     private final Map<Integer, Meaning> meanings = new HashMap<>();
@@ -44,7 +44,6 @@ public final class ColumnMeanings {
         return absent.contains(meaning) || meanings.values().stream().anyMatch(meaning::excludes);
     }
 
-    /** What a column holds. */
     public Meaning of(int column) {
         return meanings.getOrDefault(column, Meaning.IGNORED);
     }

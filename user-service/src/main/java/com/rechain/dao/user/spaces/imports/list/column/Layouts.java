@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Converts tables that are laid out for people to read into plain rows. */
+/** Converts uploaded member tables that are laid out for human readers into plain rows. */
 public final class Layouts {
     private static final Pattern DITTO =
             Pattern.compile("(?i)-? ?([\"〃„“”»]|'') ?-?|ditt?o\\.?|dto\\.?|[ií]dem|s\\. ?o\\.");
@@ -67,7 +67,9 @@ public final class Layouts {
                 : table;
     }
 
-    /** Copies an owner's row without a weight into the rows of their lots below it. */
+    /**
+     * Copies a property owner's row, which has no weight, into the rows of their flats below it.
+     */
     public static Table withOwnersOfLots(Table table) {
         Row header = table.header();
         List<Integer> weights = header == null ? List.of() : header.columns(Hint::namesWeights);

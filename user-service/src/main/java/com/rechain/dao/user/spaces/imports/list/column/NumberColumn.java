@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Judges whether a column may hold weights. Any numeric column may, unless there is evidence
- * against it.
- *
+ * Judges whether a column of an uploaded member list may hold voting weights. Any numeric column
+ * may, unless there is evidence against it.
  * @param cells its first cells with a letter or digit, however far down they are
  */
 record NumberColumn(Column column, List<String> cells, List<Row> body) {
@@ -199,7 +198,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                 || (areWhole && differ && (column.index() == 0 || areCodes));
     }
 
-    /** Counts positive values. Partial shares, such as those in a lift, leave some owners out. */
+    /** Counts positive values. Shares in only part of a building leave some owners at 0. */
     long holders() {
         return values().filter(value -> value.signum() > 0).count();
     }

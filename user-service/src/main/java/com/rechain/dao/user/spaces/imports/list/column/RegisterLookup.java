@@ -18,9 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the weights of another sheet to a table as extra columns. Two rows match if they are the
- * only ones that agree in all shared columns.
- *
+ * Adds the weights from another sheet of a workbook to a table of people, as extra columns. Two
+ * rows match if they are the only ones that agree in all shared columns.
  * @param unmatched the rows of the other sheet that match no person
  */
 public record RegisterLookup(Table table, List<Row> unmatched) {

@@ -32,7 +32,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
         int best = -1;
         int bestScore = 0;
         int addresses = 0;
-        // Stop at the second row with an email address: a title may contain the office's.
+        // Stop at the second row with an email address; the first may be a letterhead.
         for (int i = 0; i < Math.min(TOP, rows.size()) && addresses < 2; i++) {
             Row row = rows.get(i);
             if (row.hasAddress()) {
@@ -63,7 +63,6 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
         return header == null ? "" : header.cell(column);
     }
 
-    /** The number of columns. */
     public int width() {
         return Stream.concat(Stream.ofNullable(header), body.stream())
                 .mapToInt(Row::width)

@@ -18,7 +18,6 @@ public final class RowCollector {
     private final int wanted;
     private int cells;
 
-    /** Collects all rows. */
     public RowCollector() {
         this(Integer.MAX_VALUE);
     }

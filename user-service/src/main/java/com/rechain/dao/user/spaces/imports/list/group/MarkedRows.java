@@ -24,16 +24,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Finds the rows that are struck out, have another colour, or an odd weight. */
+/** Finds rows of an uploaded list that are struck out or coloured, or have an odd weight. */
 public final class MarkedRows {
     private static final Pattern SIGN = Pattern.compile("[%‰\\p{Sc}]|\\b[A-Z]{3}\\b");
 
     private MarkedRows() {}
 
-    /** Some of the groups may be empty. */
+    /** Groups the marked rows by kind of mark. Some of the groups may be empty. */
     public static List<RowGroup> of(List<Row> rows, List<Column> columns, ColumnMeanings meanings) {
         int weight = meanings.index(Meaning.WEIGHT);
-        // The API documents that its column may have empty cells.
+        // Under the API's documented header, empty weight cells are normal.
         boolean expectsWeight =
                 weight >= 0
                         && !columns.get(weight).header().equals("weight")

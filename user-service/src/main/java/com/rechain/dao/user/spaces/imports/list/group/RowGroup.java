@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Rows that differ from the rest in the same way, and that the uploader may not want to import.
- *
+ * Rows of an uploaded list that stand out in the same way, so the uploader is asked about them.
  * @param id its kind, optionally followed by a hyphen and a unique suffix
  * @param label the heading or cell that sets the rows apart; may be empty
- * @param isLikelyMeant whether the best guess is to use the rows
+ * @param isLikelyMeant whether the best guess is to import the rows
  */
 public record RowGroup(String id, String label, List<Row> rows, boolean isLikelyMeant) {
     /** Above this number, similar groups are merged into one question. */

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Divides the body of a list at headings, headers, totals and wide gaps. */
+/** Splits an uploaded member list into sections at headings, headers, totals and wide gaps. */
 public final class Sections {
     private static final int WIDE_GAP = 2;
 

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Groups rows by a column that may show a membership status. Ticks, and dates in only some rows,
- * count under any header. Known words detect membership types and remarks, and choose the suggested
- * answer.
+ * Groups the rows of an uploaded member list by a column that may show a membership status, so that
+ * the uploader can skip former members. Any column qualifies if it has ticks, or dates in only some
+ * rows. Keywords detect membership types and remarks, and choose the suggested answer.
  */
 public final class StatusColumn {
     private static final Pattern ANNOTATED = Pattern.compile("[(\\[*†✝]| [-–] |~~");
@@ -58,7 +58,7 @@ public final class StatusColumn {
         return Cells.shorten(PersonCell.address(cell).map(PersonCell::name).orElse(cell));
     }
 
-    /** Some of the groups may be empty. */
+    /** Returns the groups of rows whose status stands out. Some of them may be empty. */
     public List<RowGroup> groups(LocalDate today) {
         if (meaning.isName() || meaning == Meaning.EMAIL) {
             return byValue(this::isAnnotatedName, StatusColumn::saysGone);

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the rows whose weight is the sum of others: of the whole list, of a group since the last
- * heading or sum, or of all pages so far. A sum may also be above its rows. Finds counts and
- * averages too.
+ * Detects total rows in an uploaded member list: rows whose weight is the sum of the whole list, of
+ * a group since the last heading or sum, or of all pages so far. A sum may also be above its rows.
+ * Detects rows with counts and averages ("figures") too.
  */
 public final class Sums {
     private static final BigDecimal NEARLY = new BigDecimal("0.9");
@@ -84,7 +84,7 @@ public final class Sums {
         return figures.get(row.index());
     }
 
-    /** Finds the sums of at least {@code fewest} rows. Returns whether the rows end with one. */
+    /** Marks the rows that are sums of enough others. Returns whether the rows end with one. */
     private boolean scan(List<Row> rows, int fewest) {
         found.clear();
         // Possible group starts: maps the running total to the number of rows so far.

@@ -15,7 +15,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.util.UUID;
 
-/** Authorizes the uploader of a list, before it is parsed and again before it is imported. */
+/** Authorizes the uploader of a member list, before parsing and again before the import. */
 @ApplicationScoped
 public class ListAccess {
     private final SpaceService spaces;

@@ -117,7 +117,7 @@ class AddressCorrections {
         return new InviteOutcome.Invited(invitations.view(next.id()));
     }
 
-    /** Points an email's ended invitations, and their earlier corrections, at {@code next}. */
+    /** Points an email's ended invitations, and their earlier corrections, at the new one. */
     private static int redirectEndedInvitations(
             Connection connection, Address from, Invitation next) throws SQLException {
         List<UUID> ended =

@@ -14,7 +14,6 @@ record InvitationPage(
         @Nullable String nextCursor,
         @Schema(description = "Of all invitations of the space, whatever the page shows")
                 InvitationCounts counts) {
-    /** Copies the list. */
     InvitationPage {
         items = List.copyOf(items);
     }

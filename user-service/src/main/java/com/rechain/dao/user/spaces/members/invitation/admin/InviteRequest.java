@@ -59,7 +59,6 @@ public record InviteRequest(
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @LanguageTag
                 @Nullable String locale) {
-    /** Normalizes the texts. */
     public InviteRequest {
         message = message == null ? null : WrittenText.clean(message);
         name = name == null ? null : WrittenText.cleanLine(name);

@@ -43,9 +43,8 @@ import java.util.function.Supplier;
 /**
  * Accepts an invitation from the link in its mail. The account that has confirmed the email address
  * becomes a member. If there is none, the person creates one on the page, unless the invitation is
- * for an account. An account with the address unconfirmed gets nothing, because anyone can register
- * with another person's address.
- *
+ * for an account. An account that has not confirmed the address does not join, because anyone can
+ * register with another person's address.
  * <p>The link signs in to a new account only. It is valid for weeks and gets forwarded, so it must
  * not open an existing account.
  */
@@ -203,7 +202,8 @@ public class AcceptInvitationAction implements SignInAction {
                 () -> {
                     UUID account = newcomers.register(newcomer, hash);
                     log.registered(account);
-                    // Take over first: only an account that is in no space can be merged.
+                    // Claim reserved memberships before joining: only an account that is in no
+                    // space can be merged.
                     return invitation.state() == InvitationState.PENDING
                             ? takeovers.takeOverMemberships(account)
                             : account;

@@ -28,8 +28,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits people who present an invitation or an open link. It holds the lock of the space's roster,
- * so that an invitation is never used after it has ended.
+ * Admits people who present an invitation or a shareable ("open") invitation link. It holds the
+ * space's roster lock, so that an invitation is never used after it has ended.
  */
 @ApplicationScoped
 class Admissions {

@@ -14,7 +14,7 @@ import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Needs
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.UnknownInvitation;
 import jakarta.ws.rs.core.Response;
 
-/** The responses to people who answer an invitation. */
+/** Maps the result of accepting or declining an invitation to an HTTP response. */
 final class AnswerResponses {
     private AnswerResponses() {}
 

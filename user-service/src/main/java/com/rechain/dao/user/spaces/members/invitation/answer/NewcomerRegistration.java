@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates accounts for invited people. A mailed link already proves their email address, so they
- * need not confirm it again. An open link proves nothing.
+ * need not confirm it again. People who use a shareable ("open") link must confirm theirs.
  */
 @ApplicationScoped
 class NewcomerRegistration {

@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Lets people join on the page of an open link, which has no session: they enter their password or
- * create an account.
+ * Lets people join on the page of a shareable ("open") invitation link. The page has no session:
+ * they enter their password or create an account.
  */
 @ApplicationScoped
 public class OpenLinkJoining {

@@ -24,7 +24,7 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Redirects browsers from an open link to the web app. Other clients get the API's JSON. */
+/** Redirects browsers from an invitation link to the web app. Other clients get JSON. */
 @Path("/invitation-links/{token}")
 @RunOnVirtualThread
 public class OpenLinkPageResource {

@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Shows over HTTP what an open link offers, and lets people join by it. */
+/** Shows what a shareable ("open") invitation link offers, and lets people join by it. */
 @Path("/api/v1/invitation-links/{token}")
 @Tag(name = "invitations")
 @Produces(MediaType.APPLICATION_JSON)

@@ -16,8 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a list of people to invite. It is part of the request's idempotency hash.
- *
+ * One person in an uploaded invitation list. It is part of the request's idempotency hash.
  * @param place where it was read, such as {@code line 17}
  * @param text the email address, handle or id as it was written
  */

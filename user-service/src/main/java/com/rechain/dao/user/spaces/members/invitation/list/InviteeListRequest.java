@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** An uploaded list, with default values for its empty cells. */
+/** An uploaded list of people to invite, with default values for its empty cells. */
 @Schema(name = "InvitationListRequest")
 public record InviteeListRequest(
         @Schema(description = "The file in Base64", examples = "YWRhQGV4YW1wbGUub3Jn") @NotNull
@@ -40,7 +40,6 @@ public record InviteeListRequest(
         @Schema(description = "Texts that replace cells of the file") @Size(max = 5_000)
                 @Nullable List<@NotNull @Valid ListCell> corrections) {
 
-    /** Normalizes the text. */
     public InviteeListRequest {
         message = message == null ? null : WrittenText.clean(message);
     }

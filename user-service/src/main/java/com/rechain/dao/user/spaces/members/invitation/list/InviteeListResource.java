@@ -47,7 +47,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Invites many people over HTTP, from a list. */
+/** Invites many people at once from an uploaded list, and previews the effect. */
 @Path("/api/v1/spaces/{idOrSlug}/invitation-lists")
 @Tag(name = "invitations")
 @Authenticated

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Adds the people in a list who have no email address of their own as members. */
+/** Adds the people in an uploaded list who have no email address of their own as members. */
 @ApplicationScoped
 class ListAdditions {
     private final ListComparison comparison;

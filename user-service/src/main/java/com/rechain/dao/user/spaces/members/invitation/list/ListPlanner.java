@@ -30,7 +30,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Works out whom a list would invite, add or update, and skips the other rows. Writes nothing. */
+/** Plans whom an uploaded list invites, adds or updates, and skips the rest. Writes nothing. */
 @ApplicationScoped
 class ListPlanner {
     private final BulkInvitations invitations;
@@ -55,7 +55,10 @@ class ListPlanner {
         this.kinds = kinds;
     }
 
-    /** A line and its invitee. {@code name} is from the account, or else from the list. */
+    /**
+     * One row: {@code line} as parsed, {@code read} with the defaults filled in, and its invitee.
+     * {@code name} is from the account, or else from the list.
+     */
     record Named(ListLine line, InviteeLine read, Invitee invitee, @Nullable String name) {
         RowView view() {
             return read.view(line.row().number(), name, null);

@@ -29,9 +29,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Updates existing members and invitees from their rows in a list. An empty cell changes nothing.
- */
+/** Updates existing members and invitees from an uploaded list. Empty cells change nothing. */
 @ApplicationScoped
 class ListUpdates {
     private static final String RENAME =

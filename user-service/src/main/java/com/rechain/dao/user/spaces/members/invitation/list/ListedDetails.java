@@ -8,7 +8,7 @@ import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the member number of a line, and formats its postal address for an envelope. */
+/** Reads the member number and postal address from a row of an uploaded list. */
 final class ListedDetails {
     // Splits at commas, except those in "12, rue Haute" and "Calle Mayor, 5".
     private static final Pattern BREAK =

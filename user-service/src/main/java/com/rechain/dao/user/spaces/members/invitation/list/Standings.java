@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Records which people in a list are members, and which have a pending invitation. */
+/** Looks up which people in an uploaded list are members or have a pending invitation. */
 final class Standings {
     private static final String ADDRESS = "SELECT email FROM account WHERE id = ?";
 

@@ -35,9 +35,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the status of each person in a list, and invites those who are new or get a different
- * offer. It does not lock the roster, so people can join and votes can start meanwhile. Accepting
- * an invitation repeats the checks.
+ * Finds the status of each person in an uploaded list, and invites those who are new or get another
+ * role or weight. It does not lock the roster, so people can join and votes can start meanwhile.
+ * Accepting an invitation repeats the checks.
  */
 @ApplicationScoped
 public class BulkInvitations {

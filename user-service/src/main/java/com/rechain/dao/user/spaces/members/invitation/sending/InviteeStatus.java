@@ -6,7 +6,7 @@ import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
 import org.jspecify.annotations.Nullable;
 
-/** The status in a space of a person on a list. It never reveals an account or an email address. */
+/** How a person on an invitation list relates to the space. Reveals no account or email. */
 public enum InviteeStatus {
     /** Has no invitation, or one that has expired or was revoked. */
     NEW,

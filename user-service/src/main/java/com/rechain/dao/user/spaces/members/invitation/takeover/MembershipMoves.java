@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Moves a reserved membership to another account, with its weight, details and the proxies that it
- * holds. The old account keeps its name for earlier votes and minutes, and is closed when the new
- * one is.
+ * Moves the membership of a person who could not sign in to their real account, with its weight,
+ * details and received delegations. The old account keeps its name for earlier votes and minutes,
+ * and is closed when the new one is.
  */
 @ApplicationScoped
 class MembershipMoves implements AccountClosingStep, PersonalData {

@@ -37,15 +37,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Gives a reserved membership to the person who has confirmed its email address, so that they are
- * not a member twice.
- *
+ * Lets a person take over a membership that was created for them without a sign-in, once they
+ * confirm the email address that it is reserved for. So they are not a member twice.
  * <ul>
- *   <li>A new or unused account is merged into the member's account. The member's id stays, so this
- *       is possible at any time.
- *   <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
- *       meeting journals refer to the old id, so the move waits until no vote or meeting runs.
- * </ul>
+ * <li>A new or unused account is merged into the member's account. The member's id stays, so this
+ * is possible at any time.
+ * <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
+ * attendance logs refer to the old id, so the move waits until no vote or meeting runs. </ul>
  */
 @ApplicationScoped
 public class Takeovers implements ProvedAddresses {
@@ -114,7 +112,10 @@ public class Takeovers implements ProvedAddresses {
         record Refused(Problem problem) implements Attempt {}
     }
 
-    /** A membership that is refused or skipped stays in the person's list of invitations. */
+    /**
+     * Takes over all memberships reserved for the account, and returns its possibly new id. Refused
+     * or skipped ones stay in the person's list of invitations.
+     */
     @Override
     @Transactional
     public UUID takeOverMemberships(UUID accountId) {

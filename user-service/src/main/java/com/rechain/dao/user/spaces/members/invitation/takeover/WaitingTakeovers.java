@@ -15,8 +15,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Explains why a membership cannot move to another account yet, and gives the member links to take
- * part meanwhile.
+ * Blocks moving a membership to another account while a vote or meeting runs. The error gives the
+ * member personal links to take part meanwhile.
  */
 @ApplicationScoped
 class WaitingTakeovers {

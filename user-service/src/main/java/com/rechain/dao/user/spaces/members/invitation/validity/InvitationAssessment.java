@@ -15,10 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/**
- * The result of applying the rules to some people's unanswered invitations. Computing it writes
- * nothing.
- */
+/** Which of some people's unanswered invitations are still valid. Computing it writes nothing. */
 public final class InvitationAssessment {
     private final Map<Invitee, InvitedPerson> people;
     private final Map<InvitedPerson, Invitation> valid = new HashMap<>();

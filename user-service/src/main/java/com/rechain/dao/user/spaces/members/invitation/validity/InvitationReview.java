@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Applies the rules to stored invitations, and closes those that have ended. */
+/** Checks stored invitations against {@code InvitationRules}, and closes the invalid ones. */
 @ApplicationScoped
 public class InvitationReview {
     private final Invitations invitations;

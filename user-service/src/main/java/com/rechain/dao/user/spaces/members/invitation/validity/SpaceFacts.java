@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the data that the invitation rules need, in batches of 1,000 people. */
+/** Reads the data that decides whether invitations are valid, in batches of 1,000 people. */
 public record SpaceFacts(Connection connection, UUID spaceId) {
     private static final int BATCH = 1_000;
     private static final String PEOPLE =

@@ -18,7 +18,6 @@ public record BanRequest(
                 @NotNull
                 @PlainText(min = 1, max = 500)
                 String reason) {
-    /** Normalizes the text. */
     public BanRequest {
         // The reason may be null here; validation runs later and reports it.
         if (reason != null) {

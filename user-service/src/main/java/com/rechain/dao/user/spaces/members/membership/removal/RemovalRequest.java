@@ -16,7 +16,6 @@ public record RemovalRequest(
                 @NotNull
                 @PlainText(min = 1, max = 500)
                 String reason) {
-    /** Normalizes the text. */
     public RemovalRequest {
         // The reason may be null here; validation runs later and reports it.
         if (reason != null) {

@@ -18,8 +18,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exports the delegations of a space at an instant. The ledger is settled through that instant
- * first, so that every repetition has the same result.
+ * Exports the delegations of a space at a past instant. It first blocks later changes from taking
+ * effect at or before that instant, so that repeated exports are identical.
  */
 @ApplicationScoped
 class DelegationExportService {

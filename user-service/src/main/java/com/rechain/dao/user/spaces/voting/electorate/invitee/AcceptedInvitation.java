@@ -17,11 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A personal invitation that a member has accepted. It also represents the person's invitations
- * that ended without a membership, and those that were corrected to the person's email address,
- * because an electorate may have frozen one of them.
- *
- * @param mailboxes the invited mailbox, and the one that the account has confirmed
+ * A personal invitation that a member has accepted. A vote's frozen list of voters may contain an
+ * earlier invitation of that person instead, so this also stands for their invitations that ended
+ * unused, and for those that were corrected to their email address.
+ * @param mailboxes the invited email address, and the one that the account has confirmed
  */
 record AcceptedInvitation(
         UUID id, UUID spaceId, UUID accountId, List<String> mailboxes, Instant acceptedAt) {

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the people behind the invitations in a frozen electorate, and their current invitations.
- * Reads the primary.
+ * Finds the contact details and current invitations of the invitees in a vote's frozen list of
+ * voters. Reads the primary.
  */
 @ApplicationScoped
 public class InviteeContacts {

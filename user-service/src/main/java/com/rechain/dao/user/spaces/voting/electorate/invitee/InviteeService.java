@@ -49,7 +49,10 @@ public class InviteeService {
         this.primary = primary;
     }
 
-    /** A personal invitation, and the member who has accepted it or a later one. */
+    /**
+     * A personal invitation, and the member who has accepted it or a later one.
+     * @param readdressed whether an admin has corrected the invitation's email address
+     */
     public record Acceptance(
             UUID invitationId, UUID userId, boolean readdressed, Instant acceptedAt) {}
 

@@ -71,8 +71,8 @@ public final class LeasedWrites {
     }
 
     /**
-     * Like {@link #transact}, but {@code holdsLease} locks the row of the lease, or throws if it is
-     * lost.
+     * Like {@link #transact}, but runs {@code holdsLease} instead of renewing the lease. That step
+     * must lock the lease's row, or throw if the lease is lost.
      */
     public <T> T finish(SqlFunction<Connection, ?> holdsLease, SqlFunction<Connection, T> work) {
         T result =

@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flows of one vote. Combines them with the voters' own weights into the entries of the
- * electorate.
+ * The flows (amounts of delegated weight) of one vote. Combines them with the voters' own weights
+ * into the entries of the electorate.
  */
 public final class FrozenFlows {
     static final FrozenFlows NONE = new FrozenFlows(List.of());
@@ -24,9 +24,7 @@ public final class FrozenFlows {
     // Keyed by the id as text, which sorts like its bytes and so like the electorate.
     private final NavigableMap<String, List<Flow>> byTarget = new TreeMap<>();
 
-    /**
-     * @param all in {@link Flow#ORDER}
-     */
+    /** The flows must be sorted in {@link Flow#ORDER}. */
     public FrozenFlows(List<Flow> all) {
         this.all = all;
         all.forEach(flow ->

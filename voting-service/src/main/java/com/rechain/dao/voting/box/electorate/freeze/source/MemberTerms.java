@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** How a kind of vote adjusts an electorate of members. The defaults change nothing. */
+/**
+ * Hooks by which a kind of vote, such as a meeting's, adjusts who may vote and who represents whom.
+ * The defaults change nothing.
+ */
 public interface MemberTerms {
     /** The first round of a runoff or repeated vote. Called only if the space has delegations. */
     Optional<UUID> firstRound();

@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up the flows to one voter without keeping them. They must come in {@link Flow#ORDER}. */
+/** Sums and hashes the weight delegated to one voter. Flows must come in {@link Flow#ORDER}. */
 public final class ReceivedFlows {
     private final MerkleTree sources = new MerkleTree();
     private BigInteger weight = BigInteger.ZERO;

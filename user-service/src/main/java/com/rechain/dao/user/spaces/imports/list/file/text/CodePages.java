@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Legacy encodings such as Windows-1252. A file does not say which one it uses. */
+/** Detects and decodes legacy encodings such as Windows-1252, which files do not declare. */
 public final class CodePages {
     /** The encoding that Excel writes in western Europe and America. */
     static final Charset USUAL = Charset.forName("windows-1252");

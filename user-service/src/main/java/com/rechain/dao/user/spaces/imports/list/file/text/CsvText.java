@@ -11,8 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * CSV text and its separator, which in Excel depends on the computer's region.
- *
+ * CSV text with its detected separator, which in Excel depends on the computer's region.
  * @param firstLine the file line number at which {@code rows} begins
  * @param separator a space if each line has a person, a space and a number
  */

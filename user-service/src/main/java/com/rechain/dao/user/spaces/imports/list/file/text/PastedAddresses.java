@@ -30,7 +30,7 @@ final class PastedAddresses {
             Pattern.compile("\\p{L}[^<@]*<|\\p{Lu}[^<@]*\\s[^\\s@]+@");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-    /** {@code end} is the separator after it; empty at the end of a line. */
+    /** The text between two separators. {@code end} is the one after it; empty at a line's end. */
     private record Piece(int line, String text, String end) {
         boolean isRecipient() {
             return isNamed(text) || (text.contains("<") && text.contains("@"));

@@ -16,9 +16,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file, without its byte-order mark. The mark names the encoding. Without one, the
- * text is UTF-8 if it is valid as such, otherwise in a code page.
- *
+ * The decoded text of an uploaded file. A byte-order mark determines the encoding and is removed.
+ * Without one, the text is UTF-8 if it is valid as such, otherwise in a legacy code page.
  * @param isGuessed whether it was read by {@link CodePages#guess}
  */
 record TableText(String text, boolean isGuessed) {

@@ -39,7 +39,7 @@ final class OdsSheets {
         this.xml = xml;
     }
 
-    /** All sheets in {@code content.xml}, each with as many rows as {@code wanted} says. */
+    /** Reads all sheets in {@code content.xml}, each up to the row limit for its name. */
     static List<Sheet> read(XmlCursor content, ToIntFunction<String> wanted)
             throws XMLStreamException {
         return new OdsSheets(content).sheets(wanted);

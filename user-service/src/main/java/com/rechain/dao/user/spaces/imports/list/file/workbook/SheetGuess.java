@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Suggests which of several sheets with people has the list. */
+/** Suggests which sheet of an uploaded workbook has the member list, if several list people. */
 final class SheetGuess {
     private SheetGuess() {}
 

@@ -90,7 +90,7 @@ final class XlsxSheets {
         return countsFrom1904;
     }
 
-    /** All sheets, each with as many rows as {@code wanted} says for its name. */
+    /** Reads all sheets, each up to the row limit for its name. */
     List<Sheet> read(ToIntFunction<String> wanted, Duration maxTime)
             throws IOException, XMLStreamException {
         long deadline = System.nanoTime() + maxTime.toNanos();
