@@ -56,14 +56,14 @@ export function ReauthDialog() {
 function ReauthForm({ onDone }: { onDone(): void }) {
   const hasPassword = useHasPassword();
   const hasMail = useGet(hasPassword === false ? "/api/v1/auth/login/mail" : null).data?.offered;
-  const address = useGet(hasMail ? "/api/v1/users/me" : null).data?.email;
+  const email = useGet(hasMail ? "/api/v1/users/me" : null).data?.email;
   const send = async ({ currentPassword = "" }) => {
     await api.post("/api/v1/auth/confirm-password", { body: { currentPassword } });
     onDone();
   };
   if (hasPassword === false) {
-    return address ? (
-      <MailSignIn address={address} onDone={onDone} />
+    return email ? (
+      <MailSignIn address={email} onDone={onDone} />
     ) : (
       <p>{hasMail === false && text("again.none")}</p>
     );

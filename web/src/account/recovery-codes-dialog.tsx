@@ -16,8 +16,8 @@ interface Props {
 /** Shows new recovery codes to print, save or copy. The server returns them only once. */
 export function RecoveryCodesDialog({ codes, handle, onClose }: Props) {
   const title = text("codes.of", { handle: `@${handle}`, site: location.host });
-  const all = `${title}\n${formatDate(new Date())}\n\n${codes.join("\n")}\n`;
-  const save = () => saveFile(new File([all], `recovery-codes-${handle}.txt`, { type: "text/plain" }));
+  const fileContent = `${title}\n${formatDate(new Date())}\n\n${codes.join("\n")}\n`;
+  const save = () => saveFile(new File([fileContent], `recovery-codes-${handle}.txt`, { type: "text/plain" }));
   return (
     <Dialog title={text("codes")} onClose={onClose}>
       <Notice>{text("codes.once")}</Notice>

@@ -41,7 +41,7 @@ interface Request extends RequestOptions {
 }
 
 /** The longest `Retry-After`, in seconds, that is retried here. Longer ones are shown to the user. */
-const MAX_RETRY_AFTER = 3;
+const MAX_RETRY_AFTER_SECONDS = 3;
 const MAX_ATTEMPTS = 3;
 
 let signIn: (() => Promise<boolean>) | null = null;
@@ -115,7 +115,7 @@ async function send(method: Method, template: string, request: Request): Promise
     if (problem.code === "unauthenticated" && method !== "get" && (await signIn?.())) {
       continue;
     }
-    if (!problem.isTransient || attempt === MAX_ATTEMPTS || (problem.retryAfter ?? 0) > MAX_RETRY_AFTER) {
+    if (!problem.isTransient || attempt === MAX_ATTEMPTS || (problem.retryAfter ?? 0) > MAX_RETRY_AFTER_SECONDS) {
       throw problem;
     }
     await backOff(problem, attempt);

@@ -7,11 +7,11 @@ export interface Health {
   services: Record<string, { status: HealthStatus }>;
 }
 
-const TIMEOUT = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export async function readHealth(): Promise<Health | null> {
   const controller = new AbortController();
-  const timer = setTimeout(() => controller.abort(), TIMEOUT);
+  const timer = setTimeout(() => controller.abort(), TIMEOUT_MS);
   try {
     const response = await fetch("/health", { headers: { Accept: "application/json" }, signal: controller.signal });
     const body: Partial<Health> = await response.json();

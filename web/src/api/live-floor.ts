@@ -8,12 +8,12 @@ import type { Schemas } from "./types";
 type Floor = Schemas["Floor"];
 
 /** Heartbeats come every 15 s. */
-const IDLE_TIMEOUT = 20_000;
-const ANSWER_TIMEOUT = 8000;
-const RECONNECT_DELAY = 300;
-const RETRY_DELAY = 2000;
+const IDLE_TIMEOUT_MS = 20_000;
+const RESPONSE_TIMEOUT_MS = 8000;
+const RECONNECT_DELAY_MS = 300;
+const RETRY_DELAY_MS = 2000;
 /** Refused requests are retried too: the user may be admitted later, or the server may not know the meeting yet. */
-const REFUSED_DELAY = 5000;
+const REFUSED_DELAY_MS = 5000;
 
 export interface FloorListener {
   /** `isFirst` is true for the first answer of a connection. */
@@ -30,7 +30,7 @@ export async function watchFloor(
   signal: AbortSignal,
 ): Promise<void> {
   const address = `/api/v1/meetings/${encodeURIComponent(id)}/floor`;
-  const options = { signal, idleTimeout: IDLE_TIMEOUT, firstTimeout: ANSWER_TIMEOUT };
+  const options = { signal, idleTimeout: IDLE_TIMEOUT_MS, firstTimeout: RESPONSE_TIMEOUT_MS };
   while (!signal.aborted) {
     await untilVisible(signal);
     let floor: Floor | null = null;
@@ -43,14 +43,14 @@ export async function watchFloor(
     } catch {
       // If the next connection fails too, the plain request below finds the cause.
     }
-    let wait = floor === null ? RETRY_DELAY : RECONNECT_DELAY;
+    let wait = floor === null ? RETRY_DELAY_MS : RECONNECT_DELAY_MS;
     if (floor === null && !signal.aborted && !document.hidden) {
       try {
-        floor = await withTimeout(ANSWER_TIMEOUT, signal, (limited) => fetchFloor(address, limited));
+        floor = await withTimeout(RESPONSE_TIMEOUT_MS, signal, (limited) => fetchFloor(address, limited));
         onFloor(floor, true);
       } catch (cause) {
         const problem = cause instanceof Problem ? cause : networkProblem(cause);
-        wait = Math.max((problem.retryAfter ?? 0) * 1000, problem.isTransient ? RETRY_DELAY : REFUSED_DELAY);
+        wait = Math.max((problem.retryAfter ?? 0) * 1000, problem.isTransient ? RETRY_DELAY_MS : REFUSED_DELAY_MS);
         onProblem(problem);
       }
     }

@@ -18,11 +18,11 @@ interface Own {
 }
 
 /** Some proxies buffer streams. After this many milliseconds, the ballot status is requested separately. */
-const OWN_TIMEOUT = 1_500;
+const OWN_STATUS_TIMEOUT_MS = 1_500;
 
 /** Without data for this long, the connection is dead. Heartbeats come more often. */
-const IDLE_TIMEOUT = 45_000;
-const RETRY_DELAY = 3_000;
+const IDLE_TIMEOUT_MS = 45_000;
+const RETRY_DELAY_MS = 3_000;
 /** The polling interval grows while the tally stays the same. */
 const [MIN_POLL_INTERVAL, MAX_POLL_INTERVAL] = [5_000, 60_000];
 
@@ -70,7 +70,7 @@ function provideStatusFromStream(id: string): OwnListener {
   let listener: OwnListener = () => {};
   const status = new Promise<Own["status"] | undefined>((resolve) => {
     listener = (own) => resolve(own?.status);
-    setTimeout(() => resolve(undefined), OWN_TIMEOUT);
+    setTimeout(() => resolve(undefined), OWN_STATUS_TIMEOUT_MS);
   });
   void provide(status, "/api/v1/proposals/{id}/ballot/status", { path: { id } });
   return listener;
@@ -100,7 +100,7 @@ export async function watch(
   };
   while (!signal.aborted && !state.isOver) {
     await untilVisible(signal);
-    let wait = RETRY_DELAY;
+    let wait = RETRY_DELAY_MS;
     try {
       if (state.isStreamed) {
         await stream(id, state, emit, signal);
@@ -116,7 +116,7 @@ export async function watch(
           continue;
         }
         onProblem(cause);
-        wait = Math.max((cause.retryAfter ?? 0) * 1000, RETRY_DELAY);
+        wait = Math.max((cause.retryAfter ?? 0) * 1000, RETRY_DELAY_MS);
         if (!cause.isTransient) {
           return;
         }
@@ -142,7 +142,7 @@ async function stream(id: string, state: WatchState, emit: (tally: Tally) => voi
   const query = onOwn === null ? "" : `?status=true${knownPending() ? "" : "&pending=true"}`;
   const address = `/api/v1/proposals/${encodeURIComponent(id)}/stream${query}`;
   try {
-    for await (const event of openStream(address, { signal, lastEvent, idleTimeout: IDLE_TIMEOUT })) {
+    for await (const event of openStream(address, { signal, lastEvent, idleTimeout: IDLE_TIMEOUT_MS })) {
       if (event.name === "mine") {
         const own: Own = JSON.parse(event.data);
         if (own.pending) {

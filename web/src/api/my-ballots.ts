@@ -5,8 +5,8 @@ import type { Schemas } from "./types";
 type Pending = Schemas["PagePendingVote"];
 
 /** How long "not voted" is cached. Ballots cast on other devices can be missed during this time. */
-const NOT_VOTED_TTL = 600_000;
-const PENDING_TTL = 300_000;
+const NOT_VOTED_TTL_MS = 600_000;
+const PENDING_TTL_MS = 300_000;
 const OPEN_STATES = ["PENDING", "ACTIVE", "TALLYING", "HELD"];
 
 const voted = new Map<string, { hasBallot: boolean; until: number }>();
@@ -24,7 +24,7 @@ globalThis.document?.addEventListener("visibilitychange", forgetAll);
 export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): void {
   for (const { proposalId, state, voted: hasBallot } of summaries) {
     const isFinal = hasBallot || !OPEN_STATES.includes(state);
-    voted.set(proposalId, { hasBallot, until: isFinal ? Infinity : Date.now() + NOT_VOTED_TTL });
+    voted.set(proposalId, { hasBallot, until: isFinal ? Infinity : Date.now() + NOT_VOTED_TTL_MS });
   }
 }
 
@@ -35,7 +35,7 @@ export function hasVoted(id: string, isFinal = false): boolean | undefined {
 }
 
 export function notePending(page: Pending): void {
-  pending = { page, until: Date.now() + PENDING_TTL };
+  pending = { page, until: Date.now() + PENDING_TTL_MS };
 }
 
 /** The open votes that await the user's ballot; null if they are not known. */

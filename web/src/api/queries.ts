@@ -54,9 +54,9 @@ export function dropProvided(): void {
   prefetched.clear();
 }
 
-async function registerPrefetch<T>(name: string, asked: Promise<ApiResponse<T> | null>): Promise<T | null> {
-  prefetched.set(name, asked);
-  const settled = asked.then(
+async function registerPrefetch<T>(name: string, pendingResponse: Promise<ApiResponse<T> | null>): Promise<T | null> {
+  prefetched.set(name, pendingResponse);
+  const settled = pendingResponse.then(
     (answer) => {
       if (answer !== null) {
         putInCache(name, answer);
@@ -103,10 +103,10 @@ export function useGet<P extends PathOf<"get"> & keyof Paths>(
     }
     const controller = new AbortController();
     const [first] = input;
-    const asked = prefetched.get(name) as Promise<ApiResponse<T> | null> | undefined;
+    const prefetchedResponse = prefetched.get(name) as Promise<ApiResponse<T> | null> | undefined;
     prefetched.delete(name);
     const ask = () => api.get(path, ...([{ ...first, signal: controller.signal }] as unknown as Get<P>));
-    (asked?.then((answer) => answer ?? ask()) ?? ask())
+    (prefetchedResponse?.then((answer) => answer ?? ask()) ?? ask())
       .then((answer) => {
         if (controller.signal.aborted) {
           return;
@@ -174,8 +174,8 @@ export function usePages<P extends PathOf<"get"> & keyof Paths>(
     setLoadingMore(true);
     setProblem(null);
     try {
-      const asked = input[0] as { query?: object } | undefined;
-      const request = { ...asked, query: { ...asked?.query, cursor: nextCursor } };
+      const options = input[0] as { query?: object } | undefined;
+      const request = { ...options, query: { ...options?.query, cursor: nextCursor } };
       const { data } = await api.get(path, ...([request] as unknown as Get<P>));
       const page = data as OnePage<ItemOf<P>>;
       setRest({ of: first.data, items: [...(added?.items ?? []), ...page.items], next: page.nextCursor ?? null });

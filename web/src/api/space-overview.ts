@@ -9,7 +9,7 @@ import type { Schemas } from "./types";
 
 type Overview = Schemas["SpaceOverview"];
 
-const CACHE_TTL = 300_000;
+const CACHE_TTL_MS = 300_000;
 const latest = new Map<string, { overview: Overview; until: number; changes: number }>();
 account.watch(() => latest.clear());
 
@@ -21,7 +21,7 @@ export function useSpaceOverview(idOrSlug: string | null): Loaded<Overview> {
   const { data } = loaded;
   useEffect(() => {
     if (data !== null) {
-      latest.set(data.space.id, { overview: data, until: Date.now() + CACHE_TTL, changes: spaceChanges });
+      latest.set(data.space.id, { overview: data, until: Date.now() + CACHE_TTL_MS, changes: spaceChanges });
     }
   }, [data]);
   return loaded;

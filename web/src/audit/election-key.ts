@@ -30,7 +30,7 @@ export class KeyRefusedError extends Error {
 }
 
 /** Retry delays: the inclusion proof of a vote that has just opened appears about a second later. */
-const PROOF_DELAYS = [1000, 1000, 2000];
+const PROOF_DELAYS_MS = [1000, 1000, 2000];
 
 /** Returns the key's trustees; null if only the server holds it. Throws `KeyRefusedError` if a check fails. */
 export async function checkElectionKey(
@@ -39,7 +39,7 @@ export async function checkElectionKey(
   { setup, trustees, published }: Schemas["BallotCredential"],
 ): Promise<KeyHolders | null> {
   const [checked] = await Promise.all([
-    holdersIn(vote.id, election, setup, trustees),
+    checkKeyHolders(vote.id, election, setup, trustees),
     checkWording(vote, published),
   ]).catch(() => Promise.reject(new KeyRefusedError(null)));
   const inclusions = await Promise.all(
@@ -71,7 +71,7 @@ async function checkWording({ title, body, choices, rules, endsAt }: WordedVote,
   );
 }
 
-async function holdersIn(
+async function checkKeyHolders(
   proposalId: string,
   election: Election,
   setup: string,
@@ -93,7 +93,7 @@ async function holdersIn(
 
 async function awaitInclusion(proposalId: string, hash: string): Promise<Inclusion | null> {
   let inclusion = await fetchInclusion(proposalId, hash);
-  for (const delay of PROOF_DELAYS) {
+  for (const delay of PROOF_DELAYS_MS) {
     inclusion ??= await new Promise((resolve) => setTimeout(resolve, delay)).then(() =>
       fetchInclusion(proposalId, hash),
     );

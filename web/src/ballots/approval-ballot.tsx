@@ -22,14 +22,14 @@ export function hasSoleCandidate({ system, rules, choices }: BallotSpec): boolea
 
 export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [], value, onChange, about }: Props) {
   const { field, matches } = useOptionSearch(choices);
-  const named = (value as number[] | null) ?? [];
+  const selectedOptions = (value as number[] | null) ?? [];
   const maxApprovals = Number(rules.method?.mostApprovals ?? 0) || choices.length;
-  const isBlank = value !== null && named.length === 0;
-  const no = isElection(system, rules) ? noneOption(rules, choices.length) : null;
+  const isBlank = value !== null && selectedOptions.length === 0;
+  const noneOptionNumber = isElection(system, rules) ? noneOption(rules, choices.length) : null;
   // The ticks that remain when `option` is ticked. "No" excludes candidates; with a limit of one, no old tick stays.
-  const keptWith = (option: number) => named.filter((one) => maxApprovals > 1 && one !== no && option !== no);
+  const keptWith = (option: number) => selectedOptions.filter((one) => maxApprovals > 1 && one !== noneOptionNumber && option !== noneOptionNumber);
   const toggle = (option: number) => {
-    const next = named.includes(option) ? named.filter((one) => one !== option) : [...keptWith(option), option];
+    const next = selectedOptions.includes(option) ? selectedOptions.filter((one) => one !== option) : [...keptWith(option), option];
     // Taking the last tick back is not a blank ballot.
     onChange(next.length === 0 ? null : next.sort((a, b) => a - b));
   };
@@ -37,14 +37,14 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
     <>
       {maxApprovals < choices.length && (
         <p class={isElection(system, rules) ? "hidden" : "quiet"} role="status">
-          {text("chosen", { named: named.length, count: maxApprovals })}
+          {text("chosen", { named: selectedOptions.length, count: maxApprovals })}
         </p>
       )}
       {field}
       <div class="options">
         {orderOf(rules, choices).map((option) => {
           const name = choices[option - 1] ?? "";
-          const isSelected = named.includes(option);
+          const isSelected = selectedOptions.includes(option);
           const isWithdrawn = withdrawn.includes(option);
           const input = (
             <input
@@ -59,7 +59,7 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
               <CandidateRow
                 key={option}
                 name={name}
-                label={hasSoleCandidate({ system, rules, choices }) && option !== no ? text("yes", { name }) : name}
+                label={hasSoleCandidate({ system, rules, choices }) && option !== noneOptionNumber ? text("yes", { name }) : name}
                 profile={profiles?.[option - 1]}
                 isWithdrawn={isWithdrawn}
                 input={input}

@@ -77,7 +77,7 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
   const { groups, rules, choices } = vote;
   const options = choices.length;
   const summed = (add: typeof approvalScores) => vote.sums?.options.map((one) => Ratio.of(one)) ?? add(groups, options);
-  const byLead = (scores: Ratio[], leaders = leadersOf(scores)) => ({
+  const decideByTopScore = (scores: Ratio[], leaders = leadersOf(scores)) => ({
     ...decideSingleWinner(vote, scores, leaders, cast, draw),
     scores,
   });
@@ -93,19 +93,19 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
     case "single-choice":
     case "approval": {
       const scores = summed(approvalScores);
-      return isElection(vote.system, rules) ? { ...fillSeats(vote, scores, cast, draw), scores } : byLead(scores);
+      return isElection(vote.system, rules) ? { ...fillSeats(vote, scores, cast, draw), scores } : decideByTopScore(scores);
     }
     case "weighted":
-      return byLead(weightedScores(groups, options));
+      return decideByTopScore(weightedScores(groups, options));
     case "quadratic":
-      return byLead(quadraticScores(groups, options, rules));
+      return decideByTopScore(quadraticScores(groups, options, rules));
     case "score":
-      return byLead(summed(pointScores));
+      return decideByTopScore(summed(pointScores));
     case "borda":
-      return byLead(bordaScores(groups, options, rules));
+      return decideByTopScore(bordaScores(groups, options, rules));
     case "copeland": {
       const pairs = pairwiseMatrix(groups, options, rules);
-      return { ...byLead(copelandScores(pairs, groups, rules)), pairs: toStrings(pairs) };
+      return { ...decideByTopScore(copelandScores(pairs, groups, rules)), pairs: toStrings(pairs) };
     }
     case "schulze":
       return decideSchulze(vote, cast, draw);
@@ -113,7 +113,7 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
       const { scores, leaders, rounds } = countInstantRunoff(groups, options, rules, draw);
       // Without any ballot all options are tied, and none leads.
       const isEmpty = cast.weight === 0n && rules.edition === "2";
-      return { ...byLead(scores, isEmpty ? [] : leaders), rounds };
+      return { ...decideByTopScore(scores, isEmpty ? [] : leaders), rounds };
     }
     case "stv": {
       const { scores, elected, tied, quota, rounds } = new StvCount(

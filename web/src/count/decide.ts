@@ -33,15 +33,15 @@ export function decideBasic(vote: CountInput, scores: readonly Ratio[], cast: Ca
   const checks = checkThresholds(vote, measures);
   const isTied = inFavour.numerator > 0n && inFavour.equals(against);
   const isAtThreshold = checks.approval?.left === checks.approval?.right && (checks.minimumApproval?.holds ?? true);
-  const isOpen = isTied && isAtThreshold && (!isApproved(checks) || vote.rules.edition !== "2");
-  const [lot] = isOpen ? drawLots(vote, [1, 2], 1, draw) : [];
+  const isUndecidedTie = isTied && isAtThreshold && (!isApproved(checks) || vote.rules.edition !== "2");
+  const [lot] = isUndecidedTie ? drawLots(vote, [1, 2], 1, draw) : [];
   const outcome = (): ResultDocument["outcome"] => {
-    const isRejection = vote.rules.quorum?.base === "AGAINST";
+    const quorumCountsObjections = vote.rules.quorum?.base === "AGAINST";
     if (vote.rules.survey) {
       return "SURVEY_DONE";
     }
-    if (isRejection === checks.quorum.holds) {
-      return isRejection ? "DEFEATED" : "NO_QUORUM";
+    if (quorumCountsObjections === checks.quorum.holds) {
+      return quorumCountsObjections ? "DEFEATED" : "NO_QUORUM";
     }
     if (checks.veto?.holds) {
       return "VETOED";

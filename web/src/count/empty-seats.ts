@@ -8,15 +8,15 @@ export function emptySeats(rules: Rules, result: CountResult): Schemas["EmptySea
   if (!fillsSeats(rules) || outcome === "NO_QUORUM" || outcome === "SURVEY_DONE") {
     return [];
   }
-  const all = Number(rules.method?.seats);
+  const totalSeats = Number(rules.method?.seats);
   const candidates = candidatesOf(rules, scores.length).length;
-  const sought = Math.min(all, candidates);
-  const stillSought = Math.min(sought, candidates - (eligible.withdrawn?.length ?? 0));
-  const inCount = election?.secondRound ? "SECOND_ROUND" : tied.length > 0 ? "TIE" : "TOO_FEW_VOTES";
+  const fillableSeats = Math.min(totalSeats, candidates);
+  const fillableAfterWithdrawals = Math.min(fillableSeats, candidates - (eligible.withdrawn?.length ?? 0));
+  const reasonFromCount = election?.secondRound ? "SECOND_ROUND" : tied.length > 0 ? "TIE" : "TOO_FEW_VOTES";
   const empty: Schemas["EmptySeats"][] = [
-    { reason: inCount, seats: stillSought - winners.length },
-    { reason: "WITHDRAWN", seats: sought - stillSought },
-    { reason: "NO_CANDIDATE", seats: all - sought },
+    { reason: reasonFromCount, seats: fillableAfterWithdrawals - winners.length },
+    { reason: "WITHDRAWN", seats: fillableSeats - fillableAfterWithdrawals },
+    { reason: "NO_CANDIDATE", seats: totalSeats - fillableSeats },
   ];
   return empty.filter(({ seats }) => seats > 0);
 }

@@ -28,12 +28,12 @@ export function shortfalls(
         ballots: BigInt(cast.ballots),
       },
     );
-  const refusing = votes(noneOption(rules, scores.length) ?? 0);
+  const votesForNone = votes(noneOption(rules, scores.length) ?? 0);
   const voted = tooFew.filter((one) => votes(one) > 0n);
   const all: Shortfall[] = [
     { rule: "MAJORITY", options: voted.filter((one) => checks(one).approval?.holds === false) },
     { rule: "MINIMUM", options: voted.filter((one) => checks(one).minimumApproval?.holds === false) },
-    { rule: refusing > 0n ? "DEFAULT_OPTION" : "NO_VOTE", options: tooFew.filter((one) => votes(one) <= refusing) },
+    { rule: votesForNone > 0n ? "DEFAULT_OPTION" : "NO_VOTE", options: tooFew.filter((one) => votes(one) <= votesForNone) },
   ];
   return all.filter(({ options }) => options.length > 0);
 }

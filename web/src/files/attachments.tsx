@@ -31,7 +31,7 @@ export default function Attachments({ spaceId, container }: Props) {
   const [chosen, setChosen] = useState<readonly PendingFile[]>([]);
   const [isSubmitBlocked, setSubmitBlocked] = useState(false);
   // A missing file that is uploaded again has the same key, so check again after each upload.
-  const [sent, setSent] = useState(0);
+  const [finishedUploads, setSent] = useState(0);
   const list = useRef<HTMLUListElement>(null);
   const add = (files: Iterable<File>) => {
     const added = Array.from(files, (file) => ({ id: ++lastId, file }));
@@ -58,7 +58,7 @@ export default function Attachments({ spaceId, container }: Props) {
   };
   return (
     <div class="attach">
-      <MissingFilesNotice key={sent} container={container} />
+      <MissingFilesNotice key={finishedUploads} container={container} />
       {chosen.length > 0 && (
         <ul ref={list} aria-label={text("chosen")}>
           {chosen.map(({ id, file }, i) => (

@@ -41,7 +41,7 @@ export function PictureField({ of, children, hasPicture, spaceId, onChange }: Pr
     root.current?.closest("details")?.setAttribute("open", "");
     root.current?.scrollIntoView({ block: "center" });
   });
-  const end = () => {
+  const clearFile = () => {
     setFile(null);
     setSubmitBlocked(false);
   };
@@ -58,7 +58,7 @@ export function PictureField({ of, children, hasPicture, spaceId, onChange }: Pr
       {children}
       <div>
         {file && (
-          <PictureUpload key={file} file={file} spaceId={spaceId} limits={SIZES[of]} onSave={save} onEnd={end} />
+          <PictureUpload key={file} file={file} spaceId={spaceId} limits={SIZES[of]} onSave={save} onEnd={clearFile} />
         )}
         {isSubmitBlocked && (
           <p class="error" role="alert">
@@ -73,7 +73,7 @@ export function PictureField({ of, children, hasPicture, spaceId, onChange }: Pr
             onChoose={([chosen]) => setFile(chosen ?? null)}
           />
           {file && (
-            <button type="button" class="button small" onClick={end}>
+            <button type="button" class="button small" onClick={clearFile}>
               {text("leave-out")}
             </button>
           )}

@@ -4,8 +4,8 @@ import type { Schemas } from "../api/types";
 import { MAX_KEYS, signedUrls } from "./signed-urls";
 
 /** Renew a URL this long before it expires. */
-const RENEW_MARGIN = 120_000;
-const MIN_RENEW_DELAY = 10_000;
+const RENEW_MARGIN_MS = 120_000;
+const MIN_RENEW_DELAY_MS = 10_000;
 
 let batch = new Set<string>();
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -42,7 +42,7 @@ function renewBefore(signed: readonly Schemas["FileAddress"][]): void {
   if (end < firstExpiry) {
     firstExpiry = end;
     clearTimeout(timer);
-    timer = setTimeout(renew, Math.max(MIN_RENEW_DELAY, end - RENEW_MARGIN - Date.now()));
+    timer = setTimeout(renew, Math.max(MIN_RENEW_DELAY_MS, end - RENEW_MARGIN_MS - Date.now()));
   }
 }
 

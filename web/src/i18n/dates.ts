@@ -1,15 +1,15 @@
 // Formats dates, times and time zones for the user's locale.
 import { intlFormatter } from "./intl-cache";
 
-const MINUTE = 60;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
+const MINUTE_SECONDS = 60;
+const HOUR_SECONDS = 60 * MINUTE_SECONDS;
+const DAY_SECONDS = 24 * HOUR_SECONDS;
 const UNITS = [
-  ["year", 365 * DAY],
-  ["month", 30 * DAY],
-  ["day", DAY],
-  ["hour", HOUR],
-  ["minute", MINUTE],
+  ["year", 365 * DAY_SECONDS],
+  ["month", 30 * DAY_SECONDS],
+  ["day", DAY_SECONDS],
+  ["hour", HOUR_SECONDS],
+  ["minute", MINUTE_SECONDS],
 ] as const;
 
 const zones = new Map<number, string>();
@@ -70,7 +70,7 @@ export function isSameTime(at: Date, zone: string, other: string): boolean {
 export function formatRelative(at: Date, now = new Date()): string {
   const seconds = (at.getTime() - now.getTime()) / 1000;
   const distance = Math.abs(seconds);
-  const [unit, length] = UNITS.find(([, size]) => distance >= 2 * size) ?? ["minute", MINUTE];
+  const [unit, length] = UNITS.find(([, size]) => distance >= 2 * size) ?? ["minute", MINUTE_SECONDS];
   const amount = Math.sign(seconds) * (unit === "minute" ? Math.floor : Math.round)(distance / length);
   // "In 2 days", not "the day after tomorrow": in 50 hours it can be the day after that.
   return intlFormatter("RelativeTimeFormat", { numeric: amount === 0 ? "auto" : "always" }).format(amount, unit);
@@ -79,5 +79,5 @@ export function formatRelative(at: Date, now = new Date()): string {
 /** How long until the relative time reads differently, in milliseconds. */
 export function millisUntilRelativeChange(at: Date, now = new Date()): number {
   const distance = Math.abs(at.getTime() - now.getTime()) / 1000;
-  return (distance < 3 * HOUR ? MINUTE / 4 : distance < 3 * DAY ? 5 * MINUTE : HOUR) * 1000;
+  return (distance < 3 * HOUR_SECONDS ? MINUTE_SECONDS / 4 : distance < 3 * DAY_SECONDS ? 5 * MINUTE_SECONDS : HOUR_SECONDS) * 1000;
 }

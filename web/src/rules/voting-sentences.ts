@@ -30,7 +30,7 @@ export function votingSentences(
   // With one vote each, amounts count votes and not the unit of the space.
   const scale = chosen.oneMemberOneVote ? { weightDecimals: ofSpace.weightDecimals } : ofSpace;
   const rules = { ...presetOf(chosen, scale), ...chosen };
-  const others = delegationSentences(rules.delegation, scale);
+  const delegationTexts = delegationSentences(rules.delegation, scale);
   return [
     system && howToVote(system, rules),
     ...(rules.token ? tokenSentences(rules.token, scale) : []),
@@ -45,7 +45,7 @@ export function votingSentences(
     rules.paper && text("paper"),
     rules.delegation?.mostOwners && text("most-proxies", { count: Number(rules.delegation.mostOwners) }),
     // A proposal only mentions delegation if it is forbidden: once its vote is open, it is too late to delegate.
-    ...(!rules.token && (system === undefined || rules.delegation?.depth === "0") ? others : []),
+    ...(!rules.token && (system === undefined || rules.delegation?.depth === "0") ? delegationTexts : []),
   ].filter((sentence) => typeof sentence === "string" && sentence !== "") as string[];
 }
 

@@ -40,7 +40,7 @@ export const isNavigating = new Store(false);
 const NO_RETURN_PAGES = ["/", "/forgot-password", "/signing-in"];
 
 /** How long a page waits for its prefetch. A placeholder that is shown more briefly would only flicker. */
-const PREFETCH_WAIT = 200;
+const PREFETCH_WAIT_MS = 200;
 
 let routes: readonly Route[] = [];
 let visits = 0;
@@ -107,7 +107,7 @@ async function show(scroll: number): Promise<void> {
   const prefetching = found.route.prefetch?.(found.params);
   try {
     const [{ default: Page }] = await Promise.all([found.route.load(), loadMessages(found.route.messages, language())]);
-    await Promise.race([prefetching, pause(PREFETCH_WAIT)]);
+    await Promise.race([prefetching, pause(PREFETCH_WAIT_MS)]);
     // Yield between running the code and rendering, so that the browser can handle input.
     await pause(0);
     if (visit === visits) {

@@ -9,11 +9,11 @@ import { ensure } from "../crypto/invalid-proof";
 import { makeDecryption } from "../secret/decryption";
 import type { TrusteeKeys } from "./trustee-code";
 
-const CLOCK_ERROR = 60_000;
+const CLOCK_ERROR_MS = 60_000;
 /** The 14 days in which trustees may decrypt a result, plus one day for clock errors. */
-const OPEN_WITHIN = 15 * 86_400_000;
+const OPEN_WITHIN_MS = 15 * 86_400_000;
 /** The extra time that a vote with paper ballots can wait for the tellers to enter them. */
-const PAPER_WITHIN = 14 * 86_400_000;
+const PAPER_WITHIN_MS = 14 * 86_400_000;
 
 /** Why the device refuses to decrypt. Each has a text `refused.<name>`. */
 export type Refusal = "checks" | "log" | "group" | "time" | "few" | "twice";
@@ -54,7 +54,7 @@ export async function checkOpening(
     return { refusal: "group" };
   }
   const since = Date.now() - Date.parse(result.endsAt);
-  if (!(since > -CLOCK_ERROR && since < OPEN_WITHIN + (vote.rules.paper ? PAPER_WITHIN : 0))) {
+  if (!(since > -CLOCK_ERROR_MS && since < OPEN_WITHIN_MS + (vote.rules.paper ? PAPER_WITHIN_MS : 0))) {
     return { refusal: "time" };
   }
   if (isSealed || memory.hasOpenedOther(vote.id, tallyHash)) {

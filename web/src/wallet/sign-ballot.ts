@@ -35,20 +35,20 @@ export async function signBallot(
   { stored, refusal }: Attempts,
 ): Promise<SignedBallot | null> {
   const { ballot, typedAs, offered } = await build(wallet.address, proposal, made);
-  const demanded = refusal?.code === "wrong-revision" ? checkedRevision(refusal.extensions["revision"]) : null;
+  const revisionFromError = refusal?.code === "wrong-revision" ? checkedRevision(refusal.extensions["revision"]) : null;
   // While ballots are hidden, only a `wrong-revision` error reveals the next revision.
-  const expected = demanded ?? Math.max(offered, stored + 1);
+  const expected = revisionFromError ?? Math.max(offered, stored + 1);
   const memory = new SignatureMemory(proposal.id, wallet.address);
   const highest = Math.max(memory.highest, stored);
   const last = memory.all.find((one) => revisionOf(one) === highest);
-  const isLast = last !== undefined && canonicalJson(last.typed) === canonicalJson(typedAs(highest));
+  const isSameAsLastSigned = last !== undefined && canonicalJson(last.typed) === canonicalJson(typedAs(highest));
   const signAgainIfNeeded = async (one: RememberedBallot) =>
     refusal?.code === "invalid-signature" ? sign(wallet, memory, one.typed, one.ballot) : one.ballot;
 
   if (proposal.rules?.changeOfVote === "NONE" && last) {
-    return isLast || (await confirmRevision("only", highest)) ? signAgainIfNeeded(last) : null;
+    return isSameAsLastSigned || (await confirmRevision("only", highest)) ? signAgainIfNeeded(last) : null;
   }
-  const isRetry = isLast && highest > stored && (demanded ?? 0) <= highest;
+  const isRetry = isSameAsLastSigned && highest > stored && (revisionFromError ?? 0) <= highest;
   const revision = isRetry ? highest : Math.max(highest + 1, expected);
   // The platform stores revisions without gaps.
   const missing = memory.all.filter((one) => revisionOf(one) >= expected && revisionOf(one) < revision);

@@ -2,9 +2,9 @@
 import { networkProblem } from "../problem";
 
 /** Renew a token that expires within this many milliseconds. */
-const RENEW_MARGIN = 20_000;
+const RENEW_MARGIN_MS = 20_000;
 /** All requests wait for one renewal, so it must not hang on a connection that a locked phone has lost. */
-const RENEW_TIMEOUT = 15_000;
+const RENEW_TIMEOUT_MS = 15_000;
 
 /**
  * Exchanges the link by `request`. `token(isRefused)` returns a valid access token, and renews it if the server
@@ -18,7 +18,7 @@ export async function openLink<G extends { accessToken: string; expiresIn: numbe
   const exchange = async () => {
     const askedAt = Date.now();
     const controller = new AbortController();
-    const timer = setTimeout(() => controller.abort(), RENEW_TIMEOUT);
+    const timer = setTimeout(() => controller.abort(), RENEW_TIMEOUT_MS);
     try {
       const { data } = await request(controller.signal);
       return { grant: data, until: askedAt + data.expiresIn * 1000 };
@@ -42,7 +42,7 @@ export async function openLink<G extends { accessToken: string; expiresIn: numbe
     }
   };
   const token = async (isRefused: boolean) => {
-    if (isRefused || current.until - RENEW_MARGIN < Date.now()) {
+    if (isRefused || current.until - RENEW_MARGIN_MS < Date.now()) {
       renewal ??= renew();
       await renewal;
     }

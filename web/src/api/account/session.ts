@@ -20,7 +20,7 @@ type Message = { access: Access; account: Account } | "signed-out";
 /** Storage key for the account, so that the next visit starts signed in. The token is never stored. */
 const ACCOUNT_KEY = "account";
 /** Renew a token that expires within this many milliseconds. */
-const RENEW_MARGIN = 20_000;
+const RENEW_MARGIN_MS = 20_000;
 
 /** The account that is signed in; null for guests. */
 export const account = new Store<Account | null>(storedAccount());
@@ -57,7 +57,7 @@ export async function accessToken(address = ""): Promise<string | null> {
   if (account.value === null) {
     return null;
   }
-  return access !== null && access.until - RENEW_MARGIN > Date.now() ? access.token : renewAccessToken();
+  return access !== null && access.until - RENEW_MARGIN_MS > Date.now() ? access.token : renewAccessToken();
 }
 
 /** Renews the access token with the refresh cookie. The cookie is single-use, so this takes a cross-tab lock. */

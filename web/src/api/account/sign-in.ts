@@ -15,20 +15,20 @@ export interface SecondStep {
 /** Signs in by password; `name` is an e-mail address or a handle. Returns the second-factor challenge, or null. */
 export function signIn(name: string, password: string): Promise<SecondStep | null> {
   const identifier = name.includes("@") ? { email: name } : { handle: name };
-  return firstStep(api.post("/api/v1/auth/login", { body: { ...identifier, password } }));
+  return finishFirstStep(api.post("/api/v1/auth/login", { body: { ...identifier, password } }));
 }
 
 /** Signs in by the code in a mail. */
 export function signInByCode(email: string, code: string): Promise<SecondStep | null> {
-  return firstStep(api.post("/api/v1/auth/login/code", { body: { email, code } }));
+  return finishFirstStep(api.post("/api/v1/auth/login/code", { body: { email, code } }));
 }
 
 /** Signs in by the link in a mail. An invitation's link creates the account first. */
 export function signInByLink(body: Schemas["LinkSignInRequest"]): Promise<SecondStep | null> {
-  return firstStep(api.post("/api/v1/auth/login/link", { body }));
+  return finishFirstStep(api.post("/api/v1/auth/login/link", { body }));
 }
 
-async function firstStep(answer: Promise<{ data: Schemas["SignedIn"] }>): Promise<SecondStep | null> {
+async function finishFirstStep(answer: Promise<{ data: Schemas["SignedIn"] }>): Promise<SecondStep | null> {
   try {
     startSession((await answer).data);
     return null;
@@ -61,7 +61,7 @@ export async function signInByPasskey(): Promise<void> {
 }
 
 /** A challenge expires after 10 minutes, but the browser's autofill request never times out. */
-const RENEW_AFTER = 5 * 60_000;
+const RENEW_AFTER_MS = 5 * 60_000;
 
 /**
  * Offers this device's passkeys in the autofill of the name field, until `signal` aborts. Does nothing if the browser
@@ -76,7 +76,7 @@ export async function startPasskeyAutofill(signal: AbortSignal): Promise<void> {
   const abort = () => controller.abort();
   signal.addEventListener("abort", abort);
   // Compares clock times, because timers pause while a device sleeps.
-  const renewAt = Date.now() + RENEW_AFTER;
+  const renewAt = Date.now() + RENEW_AFTER_MS;
   let isExpiring = false;
   const timer = setInterval(() => {
     isExpiring = Date.now() >= renewAt;

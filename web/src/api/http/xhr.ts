@@ -21,7 +21,7 @@ export interface XhrResponse {
 }
 
 /** Without progress for this long, the connection counts as lost. */
-const STALL_TIMEOUT = 30_000;
+const STALL_TIMEOUT_MS = 30_000;
 
 export async function sendWithProgress(request: XhrRequest): Promise<XhrResponse> {
   const first = await send(request, await accessToken());
@@ -52,7 +52,7 @@ function send({ method, address, headers, body, signal, onProgress }: XhrRequest
     const onLost = () => fail(networkProblem(signal.aborted ? signal.reason : "The connection was lost"));
     const resetStallTimer = () => {
       clearTimeout(timer);
-      timer = setTimeout(() => request.abort(), STALL_TIMEOUT);
+      timer = setTimeout(() => request.abort(), STALL_TIMEOUT_MS);
     };
     const stop = () => request.abort();
     request.open(method, address);

@@ -25,7 +25,7 @@ export function spanOf(records: readonly LoggedRecord[], { positions }: Entries,
   const first = (wanted: string) => records.find(({ fields: { kind } }) => kind === wanted);
   const positionOf = (kind: string) => positions[first(kind)?.number ?? -1] ?? Infinity;
   const { startsAt, heldAt } = first("PUBLISHED")?.fields ?? {};
-  const marker = ending === "CANCELED" ? first("CANCELED")?.fields.by : first("ATTENDED")?.fields.removedRows;
+  const fieldOfNewerVersions = ending === "CANCELED" ? first("CANCELED")?.fields.by : first("ATTENDED")?.fields.removedRows;
   return {
     published: positionOf("PUBLISHED"),
     frozen: positionOf("ELECTORATE"),
@@ -33,7 +33,7 @@ export function spanOf(records: readonly LoggedRecord[], { positions }: Entries,
     ending,
     startsAt: microsOf(String(startsAt)),
     heldAt: heldAt === undefined ? null : microsOf(String(heldAt)),
-    isCurrent: marker !== undefined,
+    isCurrent: fieldOfNewerVersions !== undefined,
   };
 }
 

@@ -9,59 +9,59 @@ import { holding, inOrder, type Journal, type JournalLine, periodOf, replay } fr
 export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const { records, own, flows, voters, ownVoters, senders } = vote;
   const [start, end] = periodOf(vote);
-  const known = (kind: string, isMade?: (line: JournalLine) => boolean) =>
+  const journalAtRecord = (kind: string, isMade?: (line: JournalLine) => boolean) =>
     holding(journal.slice(0, Number(records.first(kind).journalLines)), isMade);
-  const proxies = lastLines(
-    known("ELECTORATE", ({ carriedFrom }) => !carriedFrom),
+  const lastProxyLines = lastLines(
+    journalAtRecord("ELECTORATE", ({ carriedFrom }) => !carriedFrom),
     start,
     ["PROXY", "PROXY_ENDED"],
   );
-  const door = lastLines(known("ATTENDED"), end, ["IN", "OUT"]);
+  const lastInOrOutLines = lastLines(journalAtRecord("ATTENDED"), end, ["IN", "OUT"]);
   const inPerson = new Set(textsOf(records.first("ATTENDED").inPerson));
-  const holders = replay(known("ELECTORATE"), start).proxies;
+  const holders = replay(journalAtRecord("ELECTORATE"), start).proxies;
   const lapsed = without(holders.keys(), [...voters, ...flows.map(({ via: [giver = ""] }) => giver)]);
   const ofExcludedHolders = lapsed.filter((id) => vote.excluded.includes(holders.get(id) ?? ""));
   const counted = withGivers(vote, voters);
-  const silent = (kind: string) =>
+  const nonVotersEnteredAs = (kind: string) =>
     without(
       withGivers(
         vote,
-        byOfficers(door, kind).filter((id) => own.has(id)),
+        byOfficers(lastInOrOutLines, kind).filter((id) => own.has(id)),
       ),
       counted,
     );
   const isNoUndo = ({ undoes, postponed }: JournalLine) => undoes === undefined || !!postponed;
-  const otherHolders = replay(known("ELECTORATE", isNoUndo), start).proxies;
-  const otherIn = replay(known("ATTENDED", isNoUndo), start, end).there;
-  const isIn = replay(known("ATTENDED"), start, end).there;
+  const holdersWithoutUndos = replay(journalAtRecord("ELECTORATE", isNoUndo), start).proxies;
+  const presentWithoutUndos = replay(journalAtRecord("ATTENDED", isNoUndo), start, end).there;
+  const presentWithUndos = replay(journalAtRecord("ATTENDED"), start, end).there;
   const undone = without(own.keys(), ownVoters).filter(
-    (id) => isIn.has(id) !== otherIn.has(id) || holders.get(id) !== otherHolders.get(id),
+    (id) => presentWithUndos.has(id) !== presentWithoutUndos.has(id) || holders.get(id) !== holdersWithoutUndos.get(id),
   );
   const parts = [
-    ["entered", without(byOfficers(proxies, "PROXY"), ownVoters).filter((id) => holders.has(id))],
-    ["carried", without(holders.keys(), [...ownVoters, ...proxies.map(({ memberId }) => memberId)])],
-    ["ended", without(byOfficers(proxies, "PROXY_ENDED"), voters)],
+    ["entered", without(byOfficers(lastProxyLines, "PROXY"), ownVoters).filter((id) => holders.has(id))],
+    ["carried", without(holders.keys(), [...ownVoters, ...lastProxyLines.map(({ memberId }) => memberId)])],
+    ["ended", without(byOfficers(lastProxyLines, "PROXY_ENDED"), voters)],
     ["lapsed", without(lapsed, ofExcludedHolders)],
-    ["idle", silent("IN")],
-    ["out", silent("OUT")],
+    ["idle", nonVotersEnteredAs("IN")],
+    ["out", nonVotersEnteredAs("OUT")],
     ["undone", [...withGivers(vote, undone)]],
   ] as const;
 
   const online = without(voters, textsOf(records.first("PAPER").voters));
   const sentOnline = without(senders, textsOf(records.first("PAPER").voters));
   const there = (lines: Journal) => [...sentOnline, ...replay(lines, start, end).there].filter((id) => own.has(id));
-  const atEnd = there(known("ATTENDED", ({ at }) => microsOf(at) <= end));
-  const presentNow = there(known("ATTENDED"));
-  const late = [...without(atEnd, presentNow), ...without(presentNow, atEnd)];
+  const presentAtEnd = there(journalAtRecord("ATTENDED", ({ at }) => microsOf(at) <= end));
+  const presentNow = there(journalAtRecord("ATTENDED"));
+  const late = [...without(presentAtEnd, presentNow), ...without(presentNow, presentAtEnd)];
   const present = (people: readonly string[]) => weigh(vote, withGivers(vote, people));
 
   const all = new Set([...withGivers(vote, late), ...parts.flatMap(([, members]) => members)]);
   const shares: DeskShares = {
     all: weigh(vote, all),
     parts: parts.map(([name, members]) => [name, weigh(vote, members)]),
-    late: late.length > 0 ? [present(atEnd), present([...inPerson])] : null,
+    late: late.length > 0 ? [present(presentAtEnd), present([...inPerson])] : null,
   };
-  const byThemselves = [...door, ...proxies].filter(({ by, memberId }) => by === memberId && own.has(by));
+  const byThemselves = [...lastInOrOutLines, ...lastProxyLines].filter(({ by, memberId }) => by === memberId && own.has(by));
   const concerned = withGivers(
     vote,
     byThemselves.map(({ by }) => by),

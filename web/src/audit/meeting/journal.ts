@@ -85,14 +85,14 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   const { records, own, senders } = vote;
   const [start, end] = periodOf(vote);
   /** Returns the journal as it was when a record was logged. Checks that it has every line entered before `until`. */
-  const known = (kind: string, until: number) => {
+  const journalAtRecord = (kind: string, until: number) => {
     const size = Number(records.first(kind).journalLines);
     const isAll = journal.slice(size).every(({ at }) => microsOf(at) >= until - CLOCK_ERROR);
     findings.require(size >= 0 && size <= journal.length && isAll, "attendance");
     return journal.slice(0, size);
   };
-  const { proxies } = replay(holding(known("ELECTORATE", start)), start);
-  const atEnd = known("ATTENDED", end);
+  const { proxies } = replay(holding(journalAtRecord("ELECTORATE", start)), start);
+  const atEnd = journalAtRecord("ATTENDED", end);
   const { there } = replay(holding(atEnd), start, end);
   checkProxies(vote, proxies, isPostal, findings);
   findings.require(

@@ -54,14 +54,14 @@ export function breachOf(steps: readonly Step[]): Breach | null {
 function applyStep(step: Step, votes: Map<string, Vote>, isPostal: boolean): Breach | null {
   if (step.kind === "corrected") {
     const all = isPostal ? [] : [...votes.values()];
-    return unlessEnded(all) ?? (all.some(hasDecided) ? "MEETING_VOTED" : null);
+    return breachIfRunning(all) ?? (all.some(hasDecided) ? "MEETING_VOTED" : null);
   }
   if (step.kind !== "amended" && step.kind !== "opened") {
-    return step.kind === "minutes" ? unlessEnded([...votes.values()]) : null;
+    return step.kind === "minutes" ? breachIfRunning([...votes.values()]) : null;
   }
   const earlier = [...votes.values()].filter(({ itemId }) => itemId === step.itemId);
   if (step.kind === "amended") {
-    return unlessAmendable(earlier, isPostal);
+    return breachOfAmending(earlier, isPostal);
   }
   const { itemId, voteId, question, isAfterwards } = step;
   if (votes.has(voteId)) {
@@ -69,22 +69,22 @@ function applyStep(step: Step, votes: Map<string, Vote>, isPostal: boolean): Bre
   }
   votes.set(voteId, { itemId, question, ending: null });
   if (question === "AMENDMENT") {
-    return unlessAmendable(earlier, isPostal);
+    return breachOfAmending(earlier, isPostal);
   }
   if (isPostal && (question === "SECOND_ROUND" || !isPostalTurn(earlier, isAfterwards))) {
     return "POSTAL";
   }
   const hasResult = earlier.some((vote) => vote.question === "MOTION" && vote.ending !== "CANCELED");
-  return unlessEnded(earlier) ?? (question === "SECOND_ROUND" && !hasResult ? "NO_FIRST_ROUND" : null);
+  return breachIfRunning(earlier) ?? (question === "SECOND_ROUND" && !hasResult ? "NO_FIRST_ROUND" : null);
 }
 
-function unlessAmendable(earlier: readonly Vote[], isPostal: boolean): Breach | null {
+function breachOfAmending(earlier: readonly Vote[], isPostal: boolean): Breach | null {
   if (isPostal) {
     return "POSTAL";
   }
   return earlier.some((vote) => vote.question !== "AMENDMENT" && hasDecided(vote))
     ? "ITEM_VOTED"
-    : unlessEnded(earlier);
+    : breachIfRunning(earlier);
 }
 
 function isPostalTurn([first, ...later]: readonly Vote[], isAfterwards: boolean): boolean {
@@ -95,4 +95,4 @@ function isPostalTurn([first, ...later]: readonly Vote[], isAfterwards: boolean)
 
 const hasDecided = ({ ending }: Vote) => ending === "DECIDED" || ending === "SEALED";
 
-const unlessEnded = (votes: readonly Vote[]) => (votes.some(({ ending }) => ending === null) ? "VOTE_RUNNING" : null);
+const breachIfRunning = (votes: readonly Vote[]) => (votes.some(({ ending }) => ending === null) ? "VOTE_RUNNING" : null);

@@ -46,7 +46,7 @@ export function checkTerms(
     vote.notes.add("early");
   }
   const [start, end] = periodOf(vote);
-  const due = notice.form === "POSTAL" ? microsOf(String(notice.endsAt)) : start + DEFAULT_VOTE_DURATION;
+  const due = notice.form === "POSTAL" ? microsOf(String(notice.endsAt)) : start + DEFAULT_VOTE_DURATION_MICROS;
   if (!vote.notes.has("afterwards") && end > due) {
     vote.notes.add("extended");
   }
@@ -81,7 +81,7 @@ export function checkTerms(
 }
 
 /** How long a vote in a live meeting lasts if the chair does not close it. */
-const DEFAULT_VOTE_DURATION = 7200e6;
+const DEFAULT_VOTE_DURATION_MICROS = 7200e6;
 
 function remarkTimes(vote: MeetingVote, noticedEnd: number): void {
   const [start, end] = periodOf(vote);
@@ -89,7 +89,7 @@ function remarkTimes(vote: MeetingVote, noticedEnd: number): void {
     vote.notes.add("late");
   }
   // Ignores the scheduled end, because the operator controls that too.
-  if (!vote.notes.has("afterwards") && end < start + DEFAULT_VOTE_DURATION && !haveAllVoted(vote.shown.result)) {
+  if (!vote.notes.has("afterwards") && end < start + DEFAULT_VOTE_DURATION_MICROS && !haveAllVoted(vote.shown.result)) {
     vote.notes.add("closed-early");
   }
 }

@@ -2,7 +2,7 @@
 import { type Row, rowsOf, SEPARATORS } from "./csv";
 import { RegisterError } from "./register-error";
 
-const HEADER_WITHIN = 20;
+const MAX_HEADER_ROWS = 20;
 
 /** The recognised headings of each column. If a list has several of them, the first one named here is preferred. */
 const HEADINGS = {
@@ -27,7 +27,7 @@ export const keyOf = (heading: string): string =>
 /** The row that names the most columns, and the separator with which it does. */
 export function findHeader(text: string): { header: Row; separator: string } {
   const tried = SEPARATORS.flatMap((separator) =>
-    rowsOf(text, separator, HEADER_WITHIN).map((header) => ({ header, separator, score: scoreOf(header) })),
+    rowsOf(text, separator, MAX_HEADER_ROWS).map((header) => ({ header, separator, score: scoreOf(header) })),
   );
   const [best] = tried.sort((one, other) => other.score - one.score);
   if (!best?.score) {

@@ -38,7 +38,7 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const ownEntries = weigh(vote, desk?.ofOwnEntries ?? []);
   const givers = weigh(vote, desk?.ofExcludedHolders ?? []);
   const heads = BigInt(excluded.length) * 10n ** BigInt(records.scale.weightDecimals);
-  const barred = rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
+  const weightOfExcluded = rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
   const statement = statementOf(shown, records.scale, paperVoters.length);
   // Notes a missing count of paper ballots, if some could exist. A postal vote, for example, runs to its scheduled end,
   // and absent members could have mailed one.
@@ -67,12 +67,12 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
       ownEntries,
       waivedBy: textsOf(waivedBy),
       together: {
-        weight: tellers.weight + others.weight + barred,
+        weight: tellers.weight + others.weight + weightOfExcluded,
         members: tellers.members + others.members + excluded.length,
       },
       excluded: {
         members: excluded.length + givers.members,
-        weight: barred > 0n || excludedWeight !== undefined ? barred + givers.weight : null,
+        weight: weightOfExcluded > 0n || excludedWeight !== undefined ? weightOfExcluded + givers.weight : null,
       },
     },
     remarks: new Set([...statement.remarks, ...notes]),

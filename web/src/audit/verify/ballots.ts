@@ -80,16 +80,16 @@ export async function checkBallots(
     onProgress(done++ / counted.size);
     const ballot: StoredBallot = readForm("ballot", line, findings);
     const { voterId, receipt } = ballot;
-    const frozen = electorate.weights.get(voterId);
-    if (!receipt || frozen === undefined) {
+    const frozenWeight = electorate.weights.get(voterId);
+    if (!receipt || frozenWeight === undefined) {
       findings.require(false, "ballot", voterId);
       continue;
     }
-    const weight = frozen - (takenBack.get(voterId) ?? 0n);
-    const cast = BigInt(receipt.weight);
+    const weight = frozenWeight - (takenBack.get(voterId) ?? 0n);
+    const weightWhenCast = BigInt(receipt.weight);
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
     findings.require(!!vote.rules.token || !("signatureHash" in receipt || "signature" in ballot), "ballot", voterId);
-    findings.require(BigInt(ballot.weight) === weight && weight <= cast && cast <= frozen, "weight", voterId);
+    findings.require(BigInt(ballot.weight) === weight && weight <= weightWhenCast && weightWhenCast <= frozenWeight, "weight", voterId);
     holders.add(receipt);
     sheet.add(
       receipt,

@@ -57,11 +57,11 @@ async function search(
 ): Promise<void> {
   const { size, root } = checkpoint;
   const tiles = new Tiles(checkpoint);
-  const change = toHex(await entryOf(NO_PROPOSAL, fromHex(await sha256Hex("rechain-dao log format 2"))));
+  const formatChangeEntry = toHex(await entryOf(NO_PROPOSAL, fromHex(await sha256Hex("rechain-dao log format 2"))));
   const leaf = async (position: number) => {
     const entry = await tiles.entry(position);
     findings.require(toHex(entry) !== toHex(await entryOf(proposalId, entry.slice(0, 32))), "left-out");
-    findings.require(!(position < first && findings.reliesOnFormat1 && toHex(entry) === change), "dropped");
+    findings.require(!(position < first && findings.reliesOnFormat1 && toHex(entry) === formatChangeEntry), "dropped");
     onProgress((position - from) / (to - from));
     return leafHash(entry);
   };

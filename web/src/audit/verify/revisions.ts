@@ -33,13 +33,13 @@ export function checkRevisions(
     findings.require(isLast, "dropped");
     explained.set(number, isLast ? revision - own.count - (isLabelled ? 0 : 1) : 0);
   }
-  let open = 0;
+  let unexplainedEntries = 0;
   for (let number = 0; number < numbers.size; number++) {
-    open -= explained.get(number) ?? -1;
-    findings.require(open >= 0 || !records.hasAllBallots, "entries");
-    open = Math.max(open, 0);
+    unexplainedEntries -= explained.get(number) ?? -1;
+    findings.require(unexplainedEntries >= 0 || !records.hasAllBallots, "entries");
+    unexplainedEntries = Math.max(unexplainedEntries, 0);
   }
-  findings.require(open === 0 && byVoter.size === 0, "dropped");
+  findings.require(unexplainedEntries === 0 && byVoter.size === 0, "dropped");
   if (explained.size < numbers.size && findings.require(!records.isFormat2, "dropped")) {
     findings.limits.add("replaced");
   }

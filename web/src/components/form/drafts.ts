@@ -3,7 +3,7 @@
 import { useState } from "preact/hooks";
 import { deviceStorage, tabStorage } from "../../storage";
 
-const DEBOUNCE = 400;
+const DEBOUNCE_MS = 400;
 
 let owner = "guest";
 
@@ -39,7 +39,7 @@ export function writeDraftDebounced(key: string, read: () => unknown): void {
   }
   pending.set(storageKey(key), read);
   clearTimeout(timer);
-  timer = setTimeout(flush, DEBOUNCE);
+  timer = setTimeout(flush, DEBOUNCE_MS);
 }
 
 function flush(): void {

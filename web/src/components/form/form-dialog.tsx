@@ -20,8 +20,8 @@ export interface FormDialogProps {
 }
 
 export function FormDialog({ title, draft, onSubmit, onClose, children, ...form }: FormDialogProps) {
-  const send = async (values: FormValues, all: FormData) => {
-    await onSubmit(values, all);
+  const send = async (values: FormValues, formData: FormData) => {
+    await onSubmit(values, formData);
     onClose();
   };
   return (

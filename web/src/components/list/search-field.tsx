@@ -5,7 +5,7 @@ import { useId } from "../form/use-id";
 import { Icon } from "../picture/icon";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");
-const DEBOUNCE = 300;
+const DEBOUNCE_MS = 300;
 
 interface Props {
   /** The accessible name and placeholder: "Search proposals". */
@@ -38,7 +38,7 @@ export function SearchField({ label, value, onSearch, isExact = false, status }:
   };
   const scheduleSearch = () => {
     clearTimeout(timer.current);
-    timer.current = setTimeout(search, DEBOUNCE);
+    timer.current = setTimeout(search, DEBOUNCE_MS);
   };
   const send = (event: Event) => {
     event.preventDefault();

@@ -8,7 +8,7 @@ import { type CardTally, VoteCardTally } from "./vote-card-tally";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");
 const UNCOUNTED: ApiState[] = ["DRAFT", "SIGNING", "PENDING", "CANCELED"];
-const ENDS_SOON = 24 * 3_600_000;
+const ENDS_SOON_MS = 24 * 3_600_000;
 
 export interface VoteCardProps {
   id: string;
@@ -61,11 +61,11 @@ export function CardStateBadge({ state, system, summary }: Props) {
 }
 
 function Timing({ state, startsAt, endsAt }: VoteCardProps) {
-  const left = new Date(endsAt).getTime() - Date.now();
+  const millisLeft = new Date(endsAt).getTime() - Date.now();
   switch (state) {
     case "ACTIVE":
       return (
-        <span class={left < ENDS_SOON ? "soon" : undefined}>
+        <span class={millisLeft < ENDS_SOON_MS ? "soon" : undefined}>
           {text.with("ends", { when: <RelativeTime at={endsAt} /> })}
         </span>
       );
@@ -78,6 +78,6 @@ function Timing({ state, startsAt, endsAt }: VoteCardProps) {
     case "CANCELED":
       return <span>{text("card.withdrawn")}</span>;
     default:
-      return state !== "DRAFT" && left < 0 ? <RelativeTime at={endsAt} /> : null;
+      return state !== "DRAFT" && millisLeft < 0 ? <RelativeTime at={endsAt} /> : null;
   }
 }

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "preact/hooks";
 
 /** Debounces the events of one return. */
-const DEBOUNCE = 1000;
+const DEBOUNCE_MS = 1000;
 
 export function useOnPageReturn(onReturn: () => void): void {
   const latest = useRef(onReturn);
@@ -11,7 +11,7 @@ export function useOnPageReturn(onReturn: () => void): void {
   useEffect(() => {
     let last = 0;
     const handle = () => {
-      if (document.visibilityState !== "hidden" && Date.now() - last > DEBOUNCE) {
+      if (document.visibilityState !== "hidden" && Date.now() - last > DEBOUNCE_MS) {
         last = Date.now();
         latest.current();
       }

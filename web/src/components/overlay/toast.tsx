@@ -11,7 +11,7 @@ interface Toast {
   tone: "good" | "danger";
 }
 
-const SHOWN_FOR = 6000;
+const SHOWN_FOR_MS = 6000;
 const toasts = new Store<readonly Toast[]>([]);
 let lastId = 0;
 
@@ -19,7 +19,7 @@ let lastId = 0;
 export function toast(message: string, tone: Toast["tone"] = "good"): void {
   const id = ++lastId;
   toasts.set([...toasts.value.slice(-2), { id, message, tone }]);
-  setTimeout(() => dismiss(id), SHOWN_FOR);
+  setTimeout(() => dismiss(id), SHOWN_FOR_MS);
 }
 
 function dismiss(id: number): void {

@@ -14,11 +14,11 @@ interface QueuedPicture {
 }
 
 /** A picture that takes this long does not hold up the others. */
-const MAX_WAIT = 5000;
+const MAX_WAIT_MS = 5000;
 
 let queue: QueuedPicture[] = [];
 
-export function useImageLoadOrder(isKnown: boolean): {
+export function useImageLoadOrder(hasUrl: boolean): {
   frame: RefObject<HTMLSpanElement>;
   priority: LoadPriority;
   onSettled(): void;
@@ -28,12 +28,12 @@ export function useImageLoadOrder(isKnown: boolean): {
   const [priority, begin] = useState<LoadPriority>("waits");
   const onSettled = useCallback(() => own.current?.next(), []);
   useLayoutEffect(() => {
-    if (isKnown && frame.current) {
+    if (hasUrl && frame.current) {
       own.current = { frame: frame.current, begin, next: () => {} };
       enqueue(own.current);
     }
     return onSettled;
-  }, [isKnown, onSettled]);
+  }, [hasUrl, onSettled]);
   return { frame, priority, onSettled };
 }
 
@@ -50,7 +50,7 @@ function enqueue(one: QueuedPicture): void {
 function loadLargestFirst(batch: QueuedPicture[]): void {
   const [largest] = batch.map((one) => ({ one, area: visibleArea(one.frame) })).sort((a, b) => b.area - a.area);
   const first = largest && largest.area > 0 ? largest.one : null;
-  const others = () => {
+  const loadOthers = () => {
     for (const one of batch) {
       if (one !== first) {
         one.begin("near");
@@ -58,11 +58,11 @@ function loadLargestFirst(batch: QueuedPicture[]): void {
     }
   };
   if (first) {
-    first.next = others;
+    first.next = loadOthers;
     first.begin("first");
-    setTimeout(others, MAX_WAIT);
+    setTimeout(loadOthers, MAX_WAIT_MS);
   } else {
-    others();
+    loadOthers();
   }
 }
 

@@ -16,8 +16,8 @@ export function fillSeats(
     vote.sums?.blank ??
     vote.groups.reduce((all, group) => all + (optionsOf(group.choice).length === 0 ? weightOf(group) : 0n), 0n);
   const votes = (candidate: number) => scores[candidate - 1] ?? Ratio.ZERO;
-  const refusing = votes(noneOption(vote.rules, scores.length) ?? 0);
-  const hasSupport = (candidate: number) => votes(candidate).compare(refusing) > 0;
+  const votesForNone = votes(noneOption(vote.rules, scores.length) ?? 0);
+  const hasSupport = (candidate: number) => votes(candidate).compare(votesForNone) > 0;
   const hasEnough = (candidate: number) => {
     const inFavour = votes(candidate);
     const against = Ratio.of(cast.weight - blank).minus(inFavour);
@@ -26,9 +26,9 @@ export function fillSeats(
   };
   const candidates = candidatesOf(vote.rules, scores.length).filter((one) => !vote.eligible.withdrawn?.includes(one));
   const ranked = candidates.filter(hasEnough).sort((one, other) => votes(other).compare(votes(one)));
-  const ofFirstWithout = votes(ranked[seats] ?? 0);
-  const winners = ranked.filter((one) => votes(one).compare(ofFirstWithout) > 0);
-  const tied = winners.length < seats ? ranked.filter((one) => votes(one).equals(ofFirstWithout)) : [];
+  const votesOfFirstLoser = votes(ranked[seats] ?? 0);
+  const winners = ranked.filter((one) => votes(one).compare(votesOfFirstLoser) > 0);
+  const tied = winners.length < seats ? ranked.filter((one) => votes(one).equals(votesOfFirstLoser)) : [];
   const decision = decideMultiWinner(vote, { winners, tied, open: seats - winners.length }, cast, draw);
   const tooFew = candidates.filter((one) => !hasEnough(one));
   const hasSecondRound = vote.rules.method?.secondRound && decision.quorum.holds && !vote.rules.survey;

@@ -67,18 +67,18 @@ export function oneAtATime<T>(work: () => Promise<T>): Promise<T> {
 
 /** Returns the bytes to upload. Documents stay unchanged. */
 export async function prepareUpload(file: File, limits: SizeLimits): Promise<Blob> {
-  const kind = sniffMediaType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
-  const ready = kind === "application/pdf" ? file : await oneAtATime(() => shrink(file, kind, limits));
+  const mediaType = sniffMediaType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
+  const ready = mediaType === "application/pdf" ? file : await oneAtATime(() => shrink(file, mediaType, limits));
   if (ready.size > MAX_BYTES) {
     throw new Problem("payload-too-large", 413, "The file has more than 10 MB");
   }
   return ready;
 }
 
-async function shrink(file: File, kind: MediaType | null, limits: SizeLimits): Promise<Blob> {
+async function shrink(file: File, mediaType: MediaType | null, limits: SizeLimits): Promise<Blob> {
   const picture = await createImageBitmap(file).catch(() => null);
   if (picture === null) {
-    if (kind === null && (!limits.isInText || file.type.startsWith("image/"))) {
+    if (mediaType === null && (!limits.isInText || file.type.startsWith("image/"))) {
       throw new Problem("file-unsupported", 415, "The file is no picture that can be read");
     }
     // A document, or a picture that only the server can read.
@@ -87,11 +87,11 @@ async function shrink(file: File, kind: MediaType | null, limits: SizeLimits): P
   const { from, width, height } = cropAndScale(picture.width, picture.height, limits);
   const canvas = draw(picture, from, width, height);
   // The server rejects other formats and larger pictures.
-  const mustChange = kind === null || picture.width * picture.height > MAX_PIXELS;
+  const mustChange = mediaType === null || picture.width * picture.height > MAX_PIXELS;
   picture.close();
-  const isOpaque = kind === "image/jpeg" || !hasTransparency(canvas);
+  const isOpaque = mediaType === "image/jpeg" || !hasTransparency(canvas);
   // Photographs. Browsers write a JPEG in a tenth of the time of a WebP (ADR 0054).
-  if (kind === "image/jpeg" || (kind === null && isOpaque)) {
+  if (mediaType === "image/jpeg" || (mediaType === null && isOpaque)) {
     const blob = await write(canvas, "image/jpeg", BEST_QUALITY);
     if (blob.size < file.size || mustChange) {
       return blob;

@@ -10,7 +10,7 @@ type StoredFile = Schemas["Upload"];
 export const CHUNK_SIZE = 1_048_576;
 /** Give up after this many failures in a row without progress. */
 const MAX_FAILURES = 6;
-const MAX_BACKOFF = 15_000;
+const MAX_BACKOFF_MS = 15_000;
 
 interface UploadListener {
   signal: AbortSignal;
@@ -147,7 +147,7 @@ function isTransient(problem: unknown): problem is Problem {
 }
 
 function waitForNetwork(failures: number, { retryAfter }: Problem): Promise<void> {
-  const millis = retryAfter === null ? Math.min(MAX_BACKOFF, 500 * 2 ** failures) : retryAfter * 1000;
+  const millis = retryAfter === null ? Math.min(MAX_BACKOFF_MS, 500 * 2 ** failures) : retryAfter * 1000;
   return new Promise((done) => {
     const end = () => {
       removeEventListener("online", end);
@@ -155,7 +155,7 @@ function waitForNetwork(failures: number, { retryAfter }: Problem): Promise<void
     };
     addEventListener("online", end);
     // While offline, wait for the `online` event.
-    const check = () => (navigator.onLine ? end() : setTimeout(check, MAX_BACKOFF));
+    const check = () => (navigator.onLine ? end() : setTimeout(check, MAX_BACKOFF_MS));
     setTimeout(check, millis);
   });
 }

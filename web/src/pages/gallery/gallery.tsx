@@ -29,8 +29,8 @@ import { TableExample } from "./table-example";
 import { UndoExample } from "./undo-example";
 import VotingExamples from "./voting-examples";
 
-const HOUR = 3_600_000;
-const fromNow = (hours: number) => new Date(Date.now() + hours * HOUR).toISOString();
+const HOUR_MS = 3_600_000;
+const fromNow = (hours: number) => new Date(Date.now() + hours * HOUR_MS).toISOString();
 
 /** The component gallery at /parts: every shared component in its states. Only development builds have it. */
 export default function GalleryPage() {

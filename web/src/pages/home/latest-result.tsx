@@ -11,7 +11,7 @@ import { formatWeight, type WeightScale } from "../../i18n/weights";
 
 const text = messages<typeof import("../../i18n/showcase.en.json")>("showcase");
 const MIN_BALLOTS = 3;
-const MAX_TRIED = 5;
+const MAX_VOTES_TRIED = 5;
 const SIDES = [
   ["For", "good"],
   ["Against", "danger"],
@@ -31,7 +31,7 @@ export default function LatestResult({ spaces: [space, ...others], singleOrganis
   const fallback = <LatestResult spaces={others} singleOrganisation={singleOrganisation} />;
   return (
     (accepted.data ?? accepted.problem) && (
-      <FirstResult space={space} votes={votes.slice(0, MAX_TRIED)} fallback={fallback} />
+      <FirstResult space={space} votes={votes.slice(0, MAX_VOTES_TRIED)} fallback={fallback} />
     )
   );
 }

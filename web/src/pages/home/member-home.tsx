@@ -21,8 +21,8 @@ export default function MemberHome() {
   const meetings = useGet("/api/v1/meetings", { query: { mine: true } }).data?.items;
   // Votes in which a delegate has voted get their own section, but only once all pages are loaded: otherwise the main
   // list could become empty and lose its "more" button.
-  const delegated = pending.data?.filter((vote) => vote.delegateVoted && !pending.hasMore);
-  const waiting = { ...pending, data: pending.data?.filter((vote) => !delegated?.includes(vote)) ?? null };
+  const votedByDelegates = pending.data?.filter((vote) => vote.delegateVoted && !pending.hasMore);
+  const waiting = { ...pending, data: pending.data?.filter((vote) => !votedByDelegates?.includes(vote)) ?? null };
   const ineligibleVotes = data?.ineligible;
 
   const summaryOf = (id: string) => data?.summaries.find(({ proposalId }) => proposalId === id) ?? null;
@@ -31,7 +31,7 @@ export default function MemberHome() {
       <div>
         {meetings?.[0] && <MyMeetings meetings={meetings} />}
         {waiting.data?.length === 0 ? (
-          !meetings?.[0] && !delegated?.[0] && <NothingPending />
+          !meetings?.[0] && !votedByDelegates?.[0] && <NothingPending />
         ) : (
           <Section title={text("pending")}>
             <PagedList of={waiting} keyOf={(vote) => vote.proposalId} lines={3} empty={null}>
@@ -39,10 +39,10 @@ export default function MemberHome() {
             </PagedList>
           </Section>
         )}
-        {delegated?.[0] && (
+        {votedByDelegates?.[0] && (
           <Section title={text("delegates")}>
             <ul class="cards">
-              {delegated.map((vote) => (
+              {votedByDelegates.map((vote) => (
                 <li key={vote.proposalId}>
                   <PendingVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
                 </li>

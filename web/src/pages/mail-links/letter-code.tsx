@@ -22,7 +22,7 @@ export default function LetterCodePage() {
   return (
     <Page title={text("code")} narrow>
       <div ref={root} key={scanned}>
-        <Form action={text("code.open")} onSubmit={open}>
+        <Form action={text("code.open")} onSubmit={redeemCode}>
           <VerbatimField
             name="code"
             label={text("code.label")}
@@ -36,7 +36,7 @@ export default function LetterCodePage() {
   );
 }
 
-async function open({ code = "" }: FormValues): Promise<void> {
+async function redeemCode({ code = "" }: FormValues): Promise<void> {
   const { data } = await api.post("/api/v1/letter-codes", { body: { code } }).catch((cause) => {
     const message = cause instanceof Problem && text.find(`code.${cause.code}`);
     throw message

@@ -18,8 +18,8 @@ const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
 const LinkResult = lazy(() => import("./link-result"), ["ballot", "result"], <Skeleton />);
 
-const SIGNED = { addressOf: signedUrlOf };
-const OPEN = {};
+const PRIVATE_FILE_ACCESS = { addressOf: signedUrlOf };
+const PUBLIC_FILE_ACCESS = {};
 
 export function LinkBallot({
   id,
@@ -35,7 +35,7 @@ export function LinkBallot({
       <Await of={loaded} fallback={<Skeleton rows={3} lines={3} />}>
         {(proposal) => (
           <div class="stack">
-            <FileAccessContext.Provider value={space.visibility === "PRIVATE" ? SIGNED : OPEN}>
+            <FileAccessContext.Provider value={space.visibility === "PRIVATE" ? PRIVATE_FILE_ACCESS : PUBLIC_FILE_ACCESS}>
               {resultOnly ? (
                 <LinkResult proposal={proposal} />
               ) : (

@@ -10,7 +10,7 @@ import { ResultView } from "../../results/result-view";
 
 const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
-const POLL_INTERVAL = 4000;
+const POLL_INTERVAL_MS = 4000;
 const NOT_YET = ["result-not-ready", "result-sealed"];
 
 /** Shows a vote's result to a user who has opened a personal link. It shows totals, but no single ballots. */
@@ -19,7 +19,7 @@ export default function LinkResult({ proposal }: { proposal: Schemas["Proposal"]
   const code = loaded.problem instanceof Problem ? loaded.problem.code : "";
   const isCounting = NOT_YET.includes(code);
   useEffect(() => {
-    const timer = isCounting ? setInterval(loaded.reload, POLL_INTERVAL) : undefined;
+    const timer = isCounting ? setInterval(loaded.reload, POLL_INTERVAL_MS) : undefined;
     return () => clearInterval(timer);
   }, [isCounting, loaded.reload]);
   if (isCounting || code === "no-result") {

@@ -13,7 +13,7 @@ const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
 /** Handles a link to reset the password: sets the new one and signs in with it. */
 export function ResetPasswordLink({ link, token }: LinkProps) {
-  const [after, setAfter] = useState<SecondStep | "not-signed-in" | null>(null);
+  const [signInOutcome, setAfter] = useState<SecondStep | "not-signed-in" | null>(null);
   const send = async ({ password = "" }) => {
     await api.post("/api/v1/links/{token}", { path: { token }, body: { password } });
     toast(text("RESET_PASSWORD.done"));
@@ -21,15 +21,15 @@ export function ResetPasswordLink({ link, token }: LinkProps) {
     const next = await signIn(link.address, password).catch(() => "not-signed-in" as const);
     return next === null ? returnAfterSignIn() : setAfter(next);
   };
-  if (after === "not-signed-in") {
+  if (signInOutcome === "not-signed-in") {
     return (
       <Page key="done" title={text("RESET_PASSWORD.done")} narrow isNextStep>
         <NextStepLinks />
       </Page>
     );
   }
-  if (after !== null) {
-    return <SecondStepPage step={after} />;
+  if (signInOutcome !== null) {
+    return <SecondStepPage step={signInOutcome} />;
   }
   const lead = text.with("RESET_PASSWORD.lead", { address: <bdi>{link.address}</bdi> });
   return (

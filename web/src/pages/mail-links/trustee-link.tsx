@@ -27,11 +27,11 @@ export default function TrusteeLinkPage() {
     keepSheet(sheet);
     setKept(true);
   };
-  const [askedAt] = kept("asked-at");
+  const [returnPath] = kept("asked-at");
   return isKept ? (
     <Page key="kept" title={text("link")} lead={text("link.lead")} narrow>
-      {askedAt && (
-        <a class="button primary" href={askedAt}>
+      {returnPath && (
+        <a class="button primary" href={returnPath}>
           {text("link.go-on")}
         </a>
       )}

@@ -23,20 +23,20 @@ export function attendance(
 ): Block[] {
   const weightOfOneVote = unitWeight(proposal);
   const unit = proposal.weightUnit ?? text("weight");
-  const people = (count: string, weight: string) =>
+  const formatCountAndWeight = (count: string, weight: string) =>
     BigInt(weight) === BigInt(count) * weightOfOneVote
       ? formatNumber(count)
       : text("people", { number: formatNumber(count), unit, weight: formatAmount(weight, proposal) });
   const represented = eligible.represented ?? participants?.filter(({ proxies }) => proxies.length > 0).length;
-  const ifAny = (name: string, count: string | number = 0) => (Number(count) > 0 ? [[name, formatNumber(count)]] : []);
+  const rowIfPositive = (name: string, count: string | number = 0) => (Number(count) > 0 ? [[name, formatNumber(count)]] : []);
   const rows = [
-    [text("eligible"), people(eligible.voters, eligible.weight)],
+    [text("eligible"), formatCountAndWeight(eligible.voters, eligible.weight)],
     ...(eligible.present && proposal.meeting?.form !== "POSTAL"
-      ? [[text("present"), people(eligible.present.voters, eligible.present.weight)]]
+      ? [[text("present"), formatCountAndWeight(eligible.present.voters, eligible.present.weight)]]
       : []),
-    [text("cast"), people(cast.ballots, cast.weight)],
-    ...ifAny(text("proxy-ballots"), eligible.proxyBallots),
-    ...ifAny(text("represented"), represented),
+    [text("cast"), formatCountAndWeight(cast.ballots, cast.weight)],
+    ...rowIfPositive(text("proxy-ballots"), eligible.proxyBallots),
+    ...rowIfPositive(text("represented"), represented),
   ];
   const blocks = [
     ...together([

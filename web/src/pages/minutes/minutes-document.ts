@@ -86,8 +86,8 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
         ],
       },
       ...votes.flatMap((vote) => [
-        ...question(vote, context),
-        ...procedure(vote, context),
+        ...questionSection(vote, context),
+        ...procedureSection(vote, context),
         ...attendance(
           vote.proposal,
           vote.result.result,
@@ -95,7 +95,7 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
           namesOnly || Boolean(vote.proposal.rules?.secret),
         ),
         ...context.trust(vote),
-        ...outcome(vote),
+        ...outcomeSection(vote),
         ...proof(hashesOf(vote), `/p/${vote.proposal.id}/check`, context),
       ]),
       // The signatures share their page with the last result.
@@ -119,7 +119,7 @@ function isSecretAndWeighted({ proposal, result: { result } }: DecidedVote): boo
   );
 }
 
-function question({ proposal }: DecidedVote, context: MinutesContext): Block[] {
+function questionSection({ proposal }: DecidedVote, context: MinutesContext): Block[] {
   const { number, title } = proposal;
   return [{ type: "SECTION", text: text("question", { number, title }) }, ...wording(proposal, context)];
 }
@@ -147,7 +147,7 @@ export function headed(heading: string, blocks: readonly Block[]): Block[] {
   return blocks.length === 0 ? [] : [{ type: "HEADING", text: heading }, ...blocks];
 }
 
-function outcome({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
+function outcomeSection({ proposal, result: { result, decidedBy } }: DecidedVote): Block[] {
   const heading = text("result", { number: proposal.number });
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
@@ -211,7 +211,7 @@ export function ruleList(heading: string, sentences: readonly string[]): Block[]
   return headed(heading, sentences.length > 0 ? [{ type: "LIST", rows: sentences.map((one) => [one]) }] : []);
 }
 
-function procedure(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
+function procedureSection(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
   const { proposal, result } = vote;
   const times = timelineOf({ ...proposal, endsAt: result.result.endsAt }, now)
     .filter(({ phase }) => phase === "done")

@@ -13,7 +13,7 @@ const text = messages<typeof import("../../i18n/result.en.json")>("result");
 const minutesText = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
 /** With more options, the table of pairwise comparisons would fill pages, so only the scores are shown. */
-const MAX_DUEL_OPTIONS = 20;
+const MAX_PAIRWISE_OPTIONS = 20;
 
 export function resultTables(result: ResultDocument, model: TallyViewModel): Table[] {
   if (result.sealed) {
@@ -29,7 +29,7 @@ export function resultTables(result: ResultDocument, model: TallyViewModel): Tab
     return [budgetTable(result.spending, model)];
   }
   const { pairs } = result;
-  return [scoreTable(model), ...(pairs && pairs.length <= MAX_DUEL_OPTIONS ? [duelTable(pairs, model)] : [])];
+  return [scoreTable(model), ...(pairs && pairs.length <= MAX_PAIRWISE_OPTIONS ? [pairwiseTable(pairs, model)] : [])];
 }
 
 function scoreTable(model: TallyViewModel): Table {
@@ -86,7 +86,7 @@ function roundTable(rounds: NonNullable<ResultDocument["rounds"]>, { scores, sca
   ];
 }
 
-function duelTable(pairs: NonNullable<ResultDocument["pairs"]>, { scores, scale }: TallyViewModel): Table {
+function pairwiseTable(pairs: NonNullable<ResultDocument["pairs"]>, { scores, scale }: TallyViewModel): Table {
   return [
     [minutesText("duels"), ...scores.map(({ label }) => label)],
     ...scores.map(({ label }, row) => [

@@ -11,7 +11,7 @@ import { fromZonedInput, toInstant, toZonedInput } from "../write/time/time-zone
 
 const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
 
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -45,7 +45,7 @@ export default function EndButtons({ proposal: { id, endsAt }, zone: spaceZone, 
           type="datetime-local"
           label={text("extend.end")}
           hint={formatZone(zone)}
-          defaultValue={toZonedInput(new Date(Date.parse(endsAt) + DAY), zone)}
+          defaultValue={toZonedInput(new Date(Date.parse(endsAt) + DAY_MS), zone)}
           required
         />
       </FormButton>

@@ -7,7 +7,7 @@ import { messages } from "../../i18n/messages";
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 /** A text up to this height is never clipped. */
-const SHORT_TEXT = 360;
+const MAX_UNCLIPPED_HEIGHT_PX = 360;
 
 /** On a phone, a long text is clipped while voting is open, so that the ballot is in view. */
 export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {
@@ -20,7 +20,7 @@ export function ProposalText({ proposal }: { proposal: Schemas["Proposal"] }) {
     if (!element?.firstElementChild) {
       return;
     }
-    const measure = () => setLong(element.scrollHeight > SHORT_TEXT);
+    const measure = () => setLong(element.scrollHeight > MAX_UNCLIPPED_HEIGHT_PX);
     measure();
     const observer = new ResizeObserver(() => requestAnimationFrame(measure));
     observer.observe(element.firstElementChild);

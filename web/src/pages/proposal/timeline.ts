@@ -4,8 +4,8 @@ import type { Schemas } from "../../api/types";
 type Proposal = Schemas["Proposal"];
 
 /** How often to reload while a change of state is due. */
-const POLL_INTERVAL = 5000;
-const DAY = 86_400_000;
+const POLL_INTERVAL_MS = 5000;
+const DAY_MS = 86_400_000;
 
 export interface TimelineStep {
   name: "published" | "opens" | "closes" | "canceled" | "vetoed" | "challenge" | "eta" | "executed" | "expires";
@@ -44,9 +44,9 @@ export function isVotingOver({ state }: Pick<Proposal, "state">): boolean {
 /** Milliseconds until the next reload. Null if the next change is over a day away or needs a user's action. */
 export function millisUntilStateChange({ state, startsAt, endsAt }: Proposal, now = new Date()): number | null {
   if (state === "TALLYING") {
-    return POLL_INTERVAL;
+    return POLL_INTERVAL_MS;
   }
   const at = state === "PENDING" ? startsAt : state === "ACTIVE" ? endsAt : null;
   const wait = at === null ? Number.POSITIVE_INFINITY : new Date(at).getTime() - now.getTime();
-  return wait > DAY ? null : Math.max(wait + 2000, POLL_INTERVAL);
+  return wait > DAY_MS ? null : Math.max(wait + 2000, POLL_INTERVAL_MS);
 }

@@ -9,9 +9,9 @@ import { useStore } from "../../store";
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
 /** The target named by the URL's fragment: the ballot, a trustee's button, or the result. */
-const purpose = () => (["vote", "open-result", "result"] as const).find((name) => location.hash === `#${name}`);
+const linkTarget = () => (["vote", "open-result", "result"] as const).find((name) => location.hash === `#${name}`);
 
-export const isLinkToVote = (): boolean => purpose() !== undefined;
+export const isLinkToVote = (): boolean => linkTarget() !== undefined;
 
 /** Focuses the element that matches `selector`, and scrolls to the one that matches `top`. */
 function goTo(selector: string, top = selector): void {
@@ -53,7 +53,7 @@ export function VoteAnchor({ title, followsText, children }: Props) {
 
 /** The sign-in prompt for a guest who follows a link to a members-only vote. */
 export function SignInToVote() {
-  const name = purpose();
+  const name = linkTarget();
   if (name === undefined) {
     return <SignInPrompt />;
   }

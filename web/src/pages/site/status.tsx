@@ -13,7 +13,7 @@ const text = messages<typeof import("../../i18n/status.en.json")>("status");
 /** Ordered by their importance to members. */
 const SERVICES = ["voting", "proposal", "user", "notification", "media"] as const;
 const TONES = { UP: "good", DEGRADED: "info", DOWN: "danger" } as const;
-const INTERVAL = 15_000;
+const POLL_INTERVAL_MS = 15_000;
 
 export default function StatusPage() {
   const check = useHealth();
@@ -62,7 +62,7 @@ function useHealth() {
   useEffect(() => {
     const read = () => void readHealth().then((health) => setCheck({ health, at: new Date() }));
     read();
-    const timer = setInterval(() => document.hidden || read(), INTERVAL);
+    const timer = setInterval(() => document.hidden || read(), POLL_INTERVAL_MS);
     return () => clearInterval(timer);
   }, []);
   return check;

@@ -12,7 +12,7 @@ import { SpaceSettingsLayout } from "./layout";
 
 const text = messages<typeof import("../../i18n/auditor.en.json")>("auditor");
 
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 /** The page on which admins create an auditor's link for a period, and revoke the space's auditor links. */
 export default function AuditorsPage({ params: { slug = "" } }: PageProps) {
@@ -33,7 +33,7 @@ function InSpaceZone({ spaceId }: { spaceId: string }) {
 
 function PeriodLinks({ spaceId, zone }: { spaceId: string; zone: string }) {
   const dayOf = (at: number) => toZonedInput(new Date(at), zone).slice(0, 10);
-  const [days, setDays] = useState({ first: dayOf(Date.now() - 365 * DAY), last: dayOf(Date.now()) });
+  const [days, setDays] = useState({ first: dayOf(Date.now() - 365 * DAY_MS), last: dayOf(Date.now()) });
   const isValidPeriod = Object.values(days).every((day) => /^2\d{3}-/.test(day)) && days.first <= days.last;
   const startOf = (day: string, offsetMillis = 0) =>
     toInstant(fromZonedInput(new Date(Date.parse(day) + offsetMillis).toISOString().slice(0, 16), zone));
@@ -55,7 +55,7 @@ function PeriodLinks({ spaceId, zone }: { spaceId: string; zone: string }) {
       <AuditorLinks
         spaceId={spaceId}
         zone={zone}
-        scope={isValidPeriod ? { from: startOf(days.first), until: startOf(days.last, DAY) } : null}
+        scope={isValidPeriod ? { from: startOf(days.first), until: startOf(days.last, DAY_MS) } : null}
       />
     </div>
   );

@@ -12,7 +12,7 @@ const text = messages<typeof import("../../i18n/space.en.json")>("space");
 export function CalendarDialog({ space, onClose }: { space: Schemas["Space"]; onClose(): void }) {
   const isSecret = space.visibility === "PRIVATE";
   const [path, setPath] = useState(isSecret ? null : `/api/v1/proposals/calendar?spaceId=${space.id}`);
-  const make = async () => {
+  const createSecretUrl = async () => {
     const { data } = await api.post("/api/v1/proposals/calendar/address", { query: { spaceId: space.id } });
     setPath(data.path);
   };
@@ -22,7 +22,7 @@ export function CalendarDialog({ space, onClose }: { space: Schemas["Space"]; on
       {path === null ? (
         <>
           <p>{text("calendar.secret")}</p>
-          <ActionButton kind="primary" onPress={make}>
+          <ActionButton kind="primary" onPress={createSecretUrl}>
             {text("calendar.make")}
           </ActionButton>
         </>

@@ -37,20 +37,20 @@ export function SpaceLayout({ slug, tab, children }: Props) {
   const isGuest = useStore(account) === null;
   const { data, problem, reload } = useSpaceOverview(slug);
   const member = data && memberOf(data);
-  const offer = useInvitation(slug, (data ?? problem) !== null && !member && !isGuest);
+  const invitationQuery = useInvitation(slug, (data ?? problem) !== null && !member && !isGuest);
   useFocusOnChange(data && member !== null);
   // Render everything together, to avoid layout shift.
   const loaded = useLastValue(
-    data && offer.isKnown ? { space: data.space, member, settings: data.settings } : null,
+    data && invitationQuery.isKnown ? { space: data.space, member, settings: data.settings } : null,
     // Keep the page while a guest signs in, so that joining continues. Drop it on sign-out, as it may be private.
     !isGuest,
   );
   const reloadAll = () => {
     reload();
-    offer.reload();
+    invitationQuery.reload();
   };
-  if (data === null && problem && offer.isKnown) {
-    return <SpaceUnavailable problem={problem} invitation={offer.invitation} reload={reloadAll} />;
+  if (data === null && problem && invitationQuery.isKnown) {
+    return <SpaceUnavailable problem={problem} invitation={invitationQuery.invitation} reload={reloadAll} />;
   }
   if (loaded === null) {
     return (
@@ -69,7 +69,7 @@ export function SpaceLayout({ slug, tab, children }: Props) {
       top={isFirst && <SpaceBanner space={context.space} />}
       above={<SpaceFacts {...context} />}
       lead={isFirst && context.space.about && <SpaceDescription>{context.space.about}</SpaceDescription>}
-      actions={context.member ? ownActions : !offer.invitation && <JoinPanel {...context} onChange={reloadAll} />}
+      actions={context.member ? ownActions : !invitationQuery.invitation && <JoinPanel {...context} onChange={reloadAll} />}
     >
       {context.space.closed && (
         <Notice icon="lock">
@@ -77,7 +77,7 @@ export function SpaceLayout({ slug, tab, children }: Props) {
           {context.space.closedReason && <p dir="auto">{context.space.closedReason}</p>}
         </Notice>
       )}
-      {offer.invitation && !context.space.closed && <InvitationNotice of={offer.invitation} onAnswer={reloadAll} />}
+      {invitationQuery.invitation && !context.space.closed && <InvitationNotice of={invitationQuery.invitation} onAnswer={reloadAll} />}
       <Tabs label={context.space.name} tabs={tabs(context, tab)} />
       {children(context)}
     </Page>

@@ -81,21 +81,21 @@ function Findings({
   const [key, setKey] = useState<string | null>(null);
   const [hasOtherVoters, setHasOtherVoters] = useState(false);
   const isOtherKey = key !== null && verified.read?.signer !== key;
-  const keyed = <Read extends Signed>(found: Verification<Read>) => (key === null ? found : withKey(found, key));
+  const withEnteredKey = <Read extends Signed>(found: Verification<Read>) => (key === null ? found : withKey(found, key));
   const title = vote ? vote.title : (verified.read?.title ?? "");
   const spaceId = (vote ?? verified.read?.votes[0]?.shown)?.result.spaceId;
   const spaceOf = async () => (spaceId && (await spaceNameOf?.(spaceId))) || spaceId || null;
   const verdict = (
     <div
       role="status"
-      data-facts={reportFacts(isOtherKey ? { ...verified, anchor: null } : keyed<Signed>(verified), source)}
+      data-facts={reportFacts(isOtherKey ? { ...verified, anchor: null } : withEnteredKey<Signed>(verified), source)}
     >
       {isOtherKey ? (
         <OtherKey />
       ) : vote ? (
-        <Verdict result={vote.result} {...keyed(verified)} />
+        <Verdict result={vote.result} {...withEnteredKey(verified)} />
       ) : (
-        <MeetingVerdict {...keyed(verified)} />
+        <MeetingVerdict {...withEnteredKey(verified)} />
       )}
     </div>
   );

@@ -12,7 +12,7 @@ const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 export default function MeetingSummary({ notice, votes, canceled, corrections }: VerifiedMeeting) {
   const statements = votes.flatMap(({ statement }) => statement ?? []);
   const titles = distinctTitles(statements.map(({ title }) => title));
-  const decidedBy = (shareOf: (statement: Statement) => Share | undefined) =>
+  const titlesDependingOn = (shareOf: (statement: Statement) => Share | undefined) =>
     statements
       .flatMap((one, i) => (reaches(shareOf(one) ?? { weight: 0n, members: 0 }, one.margin) ? [titles[i]] : []))
       .join("; ") || text("decisive.none");
@@ -21,8 +21,8 @@ export default function MeetingSummary({ notice, votes, canceled, corrections }:
     <div class="stack">
       <RowList
         rows={[
-          { label: text("decisive.platform"), value: decidedBy(({ platform }) => platform) },
-          { label: text("decisive.officers"), value: decidedBy(({ officers }) => officers?.together) },
+          { label: text("decisive.platform"), value: titlesDependingOn(({ platform }) => platform) },
+          { label: text("decisive.officers"), value: titlesDependingOn(({ officers }) => officers?.together) },
         ]}
       />
       <p>{text("explain")}</p>

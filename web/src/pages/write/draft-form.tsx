@@ -67,29 +67,29 @@ export default function DraftForm({ space, member, settings, saved, source, corr
         ? copyValues(source, settings, space, !!corrects)
         : emptyValues(settings),
   );
-  const name = corrects ? `correct/${corrects}` : `new/${source?.id ?? space.id}`;
-  const { values, change, save, forget, undo } = useDraftValues(session, name, initial, settings);
+  const storageKey = corrects ? `correct/${corrects}` : `new/${source?.id ?? space.id}`;
+  const { values, change, save, forget, undo } = useDraftValues(session, storageKey, initial, settings);
   const [refusal, setRefusal] = useState<string | null>(null);
   const [isAdding, setAdding] = useState(false);
   const savesOnly = useRef(false);
 
   const inSpace = { path: { idOrSlug: space.id } };
-  const loaded = useGet(member && "/api/v1/spaces/{idOrSlug}/electorate", inSpace).data;
-  const [recounted, setRecounted] = useState<typeof loaded>(null);
-  const size = recounted ?? loaded;
+  const loadedSize = useGet(member && "/api/v1/spaces/{idOrSlug}/electorate", inSpace).data;
+  const [recounted, setRecounted] = useState<typeof loadedSize>(null);
+  const size = recounted ?? loadedSize;
   const startsLater = values.start !== "";
   const token = settings.token as Rules["token"];
-  const chosen = { ...effectiveRules(ownRulesOf(values, settings), settings), ...(token && { token }) };
-  const { rules: proposed, voters } = proposeRules(chosen, size, startsLater);
-  const rules = { ...chosen, ...proposed };
+  const chosenRules = { ...effectiveRules(ownRulesOf(values, settings), settings), ...(token && { token }) };
+  const { rules: proposed, voters } = proposeRules(chosenRules, size, startsLater);
+  const rules = { ...chosenRules, ...proposed };
   const trustees = useGet(member && rules.secret ? "/api/v1/spaces/{spaceId}/trustees" : null, {
     path: { spaceId: space.id },
   }).data;
   const lacksTrustees = !!rules.secret && trustees !== null && cannotOpen(trustees);
   const actionsRole = (settings.proposing.actionsRole ?? "OWNER") as Role;
-  const mayAct = isAtLeast(member?.role, actionsRole);
+  const mayAddActions = isAtLeast(member?.role, actionsRole);
   const actionsBlocker =
-    values.actions.length > 0 && !mayAct ? text("actions.not", { roles: formatRolesFrom(actionsRole) }) : null;
+    values.actions.length > 0 && !mayAddActions ? text("actions.not", { roles: formatRolesFrom(actionsRole) }) : null;
   const blocker = member ? (publishBlocker(member, settings, []) ?? actionsBlocker) : text("not.any-more");
   const canPublish = blocker === null && !lacksTrustees;
 
@@ -99,15 +99,15 @@ export default function DraftForm({ space, member, settings, saved, source, corr
     history.replaceState(history.state, "", `/write/${id}${corrects ? `?correct=${corrects}` : ""}`);
     return id;
   };
-  const close = () => {
+  const clearLocalDraft = () => {
     forget();
     saveDuration(session.proposal?.id ?? "", null);
   };
   const publish = async () => {
     // People may have been invited since the form was opened.
-    const counted = (await api.get("/api/v1/spaces/{idOrSlug}/electorate", inSpace)).data;
-    const currentRules = proposeRules(chosen, counted, startsLater).rules;
-    setRecounted(counted);
+    const currentSize = (await api.get("/api/v1/spaces/{idOrSlug}/electorate", inSpace)).data;
+    const currentRules = proposeRules(chosenRules, currentSize, startsLater).rules;
+    setRecounted(currentSize);
     if (size && JSON.stringify(currentRules) !== JSON.stringify(proposed)) {
       return setRefusal(text("voters.changed"));
     }
@@ -116,9 +116,9 @@ export default function DraftForm({ space, member, settings, saved, source, corr
       return setRefusal(text("correct.late"));
     }
     await session.publish();
-    close();
+    clearLocalDraft();
     toast(text("published"));
-    tabStorage.setItem(`published/${id}`, `${proposeRules(chosen, counted, startsLater).voters}`);
+    tabStorage.setItem(`published/${id}`, `${proposeRules(chosenRules, currentSize, startsLater).voters}`);
     await navigate(`/p/${id}`, { replace: true });
   };
   const submit = async () => {
@@ -133,7 +133,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
       session.isPublishing = false;
     }
   };
-  const notePress = ({ target }: Event) => {
+  const rememberPressedButton = ({ target }: Event) => {
     savesOnly.current = target instanceof HTMLButtonElement && target.value === "save";
   };
 
@@ -145,12 +145,12 @@ export default function DraftForm({ space, member, settings, saved, source, corr
           {text("save")}
         </button>
       )}
-      {session.proposal && <DiscardButton onDiscard={() => session.discard().then(close)} />}
+      {session.proposal && <DiscardButton onDiscard={() => session.discard().then(clearLocalDraft)} />}
     </>
   );
   return (
     <SpaceFilesProvider space={space}>
-      <div class="draft" onKeyDownCapture={ignoreEnter} onClickCapture={notePress}>
+      <div class="draft" onKeyDownCapture={ignoreEnter} onClickCapture={rememberPressedButton}>
         <Form action={text(canPublish ? "publish" : "save")} onSubmit={submit} secondaryAction={otherButtons}>
           <KindFields {...fields} />
           <TextFields key={hasOptions(values.system)} {...fields} />
@@ -161,7 +161,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
           <div>
             <FoldedFields title={text("more")}>
               <MoreFields {...fields} rules={rules} size={size} voters={voters} scale={space} />
-              {mayAct && values.actions.length < MAX_ACTIONS && (
+              {mayAddActions && values.actions.length < MAX_ACTIONS && (
                 <button type="button" class="button small" onClick={() => setAdding(true)}>
                   {text("actions.new")}
                 </button>

@@ -14,8 +14,8 @@ const text = messages<typeof import("../../i18n/result.en.json")>("result");
 export function BudgetChart({ result, rules, scale }: { result: ResultDocument; rules: Rules; scale: WeightScale }) {
   const offers = result.spending ?? [];
   const budget = BigInt(rules.method?.budget ?? offers[0]?.left ?? 0);
-  const costs = offers.map(({ cost, left }) => budget - BigInt(left) + BigInt(cost));
-  const whole = Ratio.of([budget, 1n, ...costs].reduce((most, one) => (one > most ? one : most)));
+  const cumulativeCosts = offers.map(({ cost, left }) => budget - BigInt(left) + BigInt(cost));
+  const whole = Ratio.of([budget, 1n, ...cumulativeCosts].reduce((most, one) => (one > most ? one : most)));
   const end = fractionOf(Ratio.of(budget), whole);
   return (
     <figure class="spending">

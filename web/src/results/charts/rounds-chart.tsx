@@ -24,25 +24,25 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
   const { rounds = [], scores, quota } = result;
   const container = useRef<HTMLElement>(null);
   const availableWidth = useWidth(container);
-  const unit = textScale();
-  const names = Math.max(NAMES * unit, Math.floor(availableWidth / 4));
-  const width = Math.max(availableWidth - names, (LAST + STEP * (rounds.length - 1)) * unit);
+  const textZoom = textScale();
+  const names = Math.max(NAMES * textZoom, Math.floor(availableWidth / 4));
+  const width = Math.max(availableWidth - names, (LAST + STEP * (rounds.length - 1)) * textZoom);
   const { lanes, flows } = roundFlowsOf(rounds, scores.length);
   const goal = quota ? Ratio.parse(quota) : half(rounds.at(-1)?.continuing ?? "0");
-  const line = goal.toNumber();
+  const goalWeight = goal.toNumber();
   // The weight that each lane needs room for. It includes the goal line if the option reached more than half of it.
   const highest = lanes.map((lane) => {
     const { choices } = lane;
     const maxWeight = Math.max(...lane.weights);
-    return choices.length === 1 && maxWeight > line / 2 ? Math.max(maxWeight, line) : maxWeight;
+    return choices.length === 1 && maxWeight > goalWeight / 2 ? Math.max(maxWeight, goalWeight) : maxWeight;
   });
   const scale = HEIGHT / highest.reduce((all, one) => all + one, 0 || 1e-9);
-  let below = HEAD * unit;
+  let below = HEAD * textZoom;
   const bases = highest.map((maxWeight) => {
-    below += Math.max((NAME - CAPTION / 2) * unit, maxWeight * scale) + CAPTION * unit;
-    return below - CAPTION * unit;
+    below += Math.max((NAME - CAPTION / 2) * textZoom, maxWeight * scale) + CAPTION * textZoom;
+    return below - CAPTION * textZoom;
   });
-  const step = (width - LAST * unit) / Math.max(1, rounds.length - 1);
+  const step = (width - LAST * textZoom) / Math.max(1, rounds.length - 1);
   const at = (round: number) => round * step;
   const mirrored = isRightToLeft();
   const side = (x: number) => (mirrored ? width - x : x);
@@ -57,7 +57,7 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
           aria-hidden="true"
         >
           {lanes.map((lane, i) => (
-            <foreignObject key={i} y={(bases[i] ?? 0) - (NAME - CAPTION / 2) * unit} width={names} height={NAME * unit}>
+            <foreignObject key={i} y={(bases[i] ?? 0) - (NAME - CAPTION / 2) * textZoom} width={names} height={NAME * textZoom}>
               <p class="name" dir="auto">
                 {nameOf(lane, result)}
               </p>
@@ -85,20 +85,20 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
               ),
             )}
             {lanes.map(({ choices, weights }, lane) =>
-              choices.length === 1 && Math.max(...weights) > line / 2 ? (
+              choices.length === 1 && Math.max(...weights) > goalWeight / 2 ? (
                 <line
                   key={lane}
                   class="goal"
                   x1="0"
                   x2={at(rounds.length - 1) + BLOCK}
-                  y1={(bases[lane] ?? 0) - line * scale}
-                  y2={(bases[lane] ?? 0) - line * scale}
+                  y1={(bases[lane] ?? 0) - goalWeight * scale}
+                  y2={(bases[lane] ?? 0) - goalWeight * scale}
                 />
               ) : null,
             )}
           </g>
           {rounds.map((_, round) => (
-            <text key={round} class="round" x={side(at(round))} y={14 * unit}>
+            <text key={round} class="round" x={side(at(round))} y={14 * textZoom}>
               {text("round", { round: round + 1 })}
             </text>
           ))}
@@ -106,11 +106,11 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
             lane.weights.map((weight, round) => {
               const mark = markOf(lane, round);
               const x = at(round);
-              const y = (bases[i] ?? 0) + 16 * unit;
+              const y = (bases[i] ?? 0) + 16 * textZoom;
               return weight > 0 ? (
                 <g key={`${i}-${round}`} class="number">
                   {mark && (
-                    <path class="sign-mark" d={MARKS[mark]} transform={`translate(${side(x + 6)} ${y - 5 * unit})`} />
+                    <path class="sign-mark" d={MARKS[mark]} transform={`translate(${side(x + 6)} ${y - 5 * textZoom})`} />
                   )}
                   <text x={side(x + (mark ? 16 : 0))} y={y}>
                     {formatShort(weight / Number(unitWeight(weights)))}

@@ -4,7 +4,7 @@ import { sha256Hex } from "../../../crypto/sha256";
 import type { ShownVote } from "../records";
 
 /** The SHA-256 of the page with its slots emptied. */
-const TEMPLATE = "7e20675a2e599d4b252c4793ac280215d37740bb7d22e828ce3f216cf3a264d1";
+const TEMPLATE_HASH = "7e20675a2e599d4b252c4793ac280215d37740bb7d22e828ce3f216cf3a264d1";
 const SLOT = /(<!-{2}\[-->)(.*?)(<!-{2}\]-->)/gs;
 
 const escaped = (text: string) =>
@@ -22,7 +22,7 @@ export async function isPageOf(page: string, { title, body, result }: ShownVote,
   ];
   const found = [...page.matchAll(SLOT)].map(([, , value]) => value);
   return (
-    JSON.stringify(found) === JSON.stringify(expected) && (await sha256Hex(page.replace(SLOT, "$1$3"))) === TEMPLATE
+    JSON.stringify(found) === JSON.stringify(expected) && (await sha256Hex(page.replace(SLOT, "$1$3"))) === TEMPLATE_HASH
   );
 }
 

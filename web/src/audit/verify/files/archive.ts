@@ -7,9 +7,9 @@ const NAMES_OF_MEETING =
   /^((meeting|notes)\.json|(keys|checkpoint|consistency|entries|inclusion)\.txt|(records|journal)\.jsonl|readme\.html|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\.zip)$/;
 /** Folders, and files that macOS and Windows add. */
 const SYSTEM_FILES = /^(|\._.*|\.ds_store|thumbs\.db|desktop\.ini)$/;
-const MAX_FILE = 32 * 2 ** 20;
-const MAX_ELECTION = 2 ** 30;
-const MAX_LINE = 4 * 2 ** 20;
+const MAX_FILE_BYTES = 32 * 2 ** 20;
+const MAX_ELECTION_BYTES = 2 ** 30;
+const MAX_LINE_LENGTH = 4 * 2 ** 20;
 
 /** A ZIP file, or the files of a folder. */
 export type ArchiveSource = Blob | readonly File[];
@@ -70,10 +70,10 @@ export class Archive {
   }
 
   async text(name: string): Promise<string> {
-    return new TextDecoder().decode(await this.bytes(name, MAX_FILE));
+    return new TextDecoder().decode(await this.bytes(name, MAX_FILE_BYTES));
   }
 
-  async bytes(name: string, maxBytes = MAX_ELECTION): Promise<Uint8Array<ArrayBuffer>> {
+  async bytes(name: string, maxBytes = MAX_ELECTION_BYTES): Promise<Uint8Array<ArrayBuffer>> {
     const parts: Uint8Array<ArrayBuffer>[] = [];
     let size = 0;
     for await (const part of this.parts(name)) {
@@ -93,7 +93,7 @@ export class Archive {
     for await (const part of this.parts(name)) {
       const lines = (rest + decoder.decode(part, { stream: true })).split("\n");
       rest = lines.pop() ?? "";
-      if (rest.length > MAX_LINE) {
+      if (rest.length > MAX_LINE_LENGTH) {
         throw new RangeError(`A line of ${name} is too long`);
       }
       yield* lines;

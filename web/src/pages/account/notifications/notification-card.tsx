@@ -34,8 +34,8 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
   const asksToVote = (kind === "VOTE_OPENED" || kind === "VOTE_ENDS_SOON") && endsAt !== null;
   const now = useNow(endsAt ?? shownAt);
   const isOpen = asksToVote && !of.voteOver && now < new Date(endsAt);
-  const isWithdrawal = of.variant === "WITHDRAWAL" || of.variant === "WITHDRAWAL_CHANGEABLE";
-  const isOver = asksToVote ? !isOpen && !isWithdrawal : kind === "TRUSTEE" && of.voteOver;
+  const isCandidateWithdrawal = of.variant === "WITHDRAWAL" || of.variant === "WITHDRAWAL_CHANGEABLE";
+  const isOver = asksToVote ? !isOpen && !isCandidateWithdrawal : kind === "TRUSTEE" && of.voteOver;
   return (
     <div class={readAt === null ? "card news unread" : "card news"}>
       <Icon name={ICONS[kind]} />
@@ -45,7 +45,7 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
             <Sentence of={of} isOver={isOver} />
           </a>
         </h3>
-        {reason && !isWithdrawal && (
+        {reason && !isCandidateWithdrawal && (
           <p class="quiet" dir="auto">
             {reasonOf(of)}
           </p>

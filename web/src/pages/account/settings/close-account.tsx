@@ -51,7 +51,7 @@ function ConfirmDialog({ user: { handle, wallet }, onClose }: { user: Account; o
     toast(text("close.done"));
     await navigate("/");
   };
-  const check = ({ target }: Event) => {
+  const validateTypedHandle = ({ target }: Event) => {
     if (target instanceof HTMLInputElement) {
       const isRight = target.value.trim().replace(/^@/, "").toLowerCase() === handle;
       target.setCustomValidity(isRight || target.value === "" ? "" : text("close.wrong", { handle }));
@@ -60,7 +60,7 @@ function ConfirmDialog({ user: { handle, wallet }, onClose }: { user: Account; o
   return (
     <Dialog title={text(wallet ? "close" : "close.title")} onClose={onClose}>
       <p>{text(wallet ? "close.wallet.again" : "close.final")}</p>
-      <div class="dangerous" onInput={check}>
+      <div class="dangerous" onInput={validateTypedHandle}>
         <Form action={text("close.do")} onSubmit={send}>
           <Field
             name="handle"

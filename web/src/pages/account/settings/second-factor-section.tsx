@@ -32,7 +32,7 @@ interface Props {
 export function SecondFactorSection({ user, factors }: Props) {
   const [secret, setSecret] = useState<Schemas["NewAuthenticatorApp"] | null>(null);
   const [codes, setCodes] = useState<readonly string[]>([]);
-  const begin = () =>
+  const startAuthenticatorSetup = () =>
     withRecentSignIn(async () => (await api.post("/api/v1/auth/second-factors/authenticator-app")).data).then(
       setSecret,
     );
@@ -43,7 +43,7 @@ export function SecondFactorSection({ user, factors }: Props) {
       factors.reload();
     }
   };
-  const renew = async () => {
+  const renewRecoveryCodes = async () => {
     const ask = { title: text("codes.new"), body: text("codes.new.body"), action: text("codes.make") };
     if (await confirm(ask)) {
       const made = await withRecentSignIn(() => api.post("/api/v1/auth/second-factors/recovery-codes"));
@@ -67,7 +67,7 @@ export function SecondFactorSection({ user, factors }: Props) {
               <ListItem
                 actions={
                   <>
-                    <ActionButton kind="small" onPress={begin}>
+                    <ActionButton kind="small" onPress={startAuthenticatorSetup}>
                       {text(authenticatorApp ? "app.replace" : "app.add")}
                     </ActionButton>
                     {authenticatorApp && (
@@ -88,7 +88,7 @@ export function SecondFactorSection({ user, factors }: Props) {
               <li>
                 <ListItem
                   actions={
-                    <ActionButton kind="small" onPress={renew}>
+                    <ActionButton kind="small" onPress={renewRecoveryCodes}>
                       {text("codes.make")}
                     </ActionButton>
                   }

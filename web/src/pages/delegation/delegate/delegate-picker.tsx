@@ -11,7 +11,7 @@ import type { DelegationScope } from "../scope";
 import { addDelegate, type DelegateShare, removeDelegate } from "./shares";
 
 const text = messages<typeof import("../../../i18n/delegation.en.json")>("delegation");
-const DEBOUNCE = 300;
+const DEBOUNCE_MS = 300;
 const MAX_DELEGATES = 20;
 
 interface Props {
@@ -29,7 +29,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
   const onSearchInput = (event: Event) => {
     const { value } = event.target as HTMLInputElement;
     clearTimeout(timer.current);
-    timer.current = setTimeout(() => setQ(value.trim()), DEBOUNCE);
+    timer.current = setTimeout(() => setQ(value.trim()), DEBOUNCE_MS);
   };
   const found = useCandidates(slug, scope, q);
   const others = found?.filter(({ id }) => id !== account.value?.id);

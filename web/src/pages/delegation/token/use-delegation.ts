@@ -57,13 +57,13 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
 
   const holder = wallet?.address ?? null;
   const delegateOnChain = chainState?.of === holder ? chainState.delegate : null;
-  const daily = useGet(
+  const dailySnapshot = useGet(
     chainState?.of === holder && !delegateOnChain ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null,
     {
       path: { idOrSlug: spaceId, address: holder ?? "" },
     },
   ).data;
-  const current = delegateOnChain ?? (daily && (daily.delegate ?? holder));
+  const current = delegateOnChain ?? (dailySnapshot && (dailySnapshot.delegate ?? holder));
   // Detect success from the token contract: a Safe or a sped-up transaction never gets a receipt for this hash.
   const sent: Delegation["sent"] =
     lastSent?.from === holder
@@ -89,5 +89,5 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
     }
   };
   const refresh = async () => selectChain(await connect(), token).then(readChain);
-  return { holder, current, readAt: daily?.block.time ?? null, skipped, sent, refresh, delegate };
+  return { holder, current, readAt: dailySnapshot?.block.time ?? null, skipped, sent, refresh, delegate };
 }

@@ -24,7 +24,7 @@ export function AgendaFields({ value, register, onChange }: Props) {
   const { leftOut, joined } = useMemo(() => readAgenda(lines, taken), [lines, taken]);
   const replace = (item: AgendaItem) =>
     onChange({ ...value, items: items.map((one) => (one.key === item.key ? item : one)) });
-  const take = (line: string) => onChange(withLines({ ...value, taken: [...taken, line] }, lines, facts));
+  const makeItemOfLine = (line: string) => onChange(withLines({ ...value, taken: [...taken, line] }, lines, facts));
   return (
     <>
       <TextArea
@@ -39,12 +39,12 @@ export function AgendaFields({ value, register, onChange }: Props) {
       {leftOut.length > 0 && (
         <Notice>
           <p>{text("lines.left-out")}</p>
-          <Lines of={leftOut} onTake={take} />
+          <Lines of={leftOut} onTake={makeItemOfLine} />
         </Notice>
       )}
       {joined.length > 0 && (
         <Disclosure title={text("lines.joined", { number: joined.length })}>
-          {() => <Lines of={joined} onTake={take} />}
+          {() => <Lines of={joined} onTake={makeItemOfLine} />}
         </Disclosure>
       )}
       {items.length > 0 && (

@@ -57,21 +57,21 @@ export function agendaRequest({ items }: AgendaValues, facts: SpaceFacts): ItemR
 /** Applies new text. Matches lines to items by title, and edited lines by position or similar title. */
 export function withLines(old: AgendaValues, lines: string, { settings }: SpaceFacts): AgendaValues {
   const { entries } = readAgenda(lines, old.taken);
-  const free = new Set([...old.items, ...old.removed]);
-  let lastKey = Math.max(-1, ...[...free].map(({ key }) => key));
-  const take = (item: AgendaItem | undefined) => (item && free.delete(item) ? item : undefined);
+  const unmatched = new Set([...old.items, ...old.removed]);
+  let lastKey = Math.max(-1, ...[...unmatched].map(({ key }) => key));
+  const take = (item: AgendaItem | undefined) => (item && unmatched.delete(item) ? item : undefined);
   // Lines before and after the edit keep their items first, because titles can repeat.
   const shift = old.items.length - entries.length;
   const at = (i: number, title: string) => (old.items[i]?.line.title === title ? take(old.items[i]) : undefined);
-  const edited = entries.findIndex(({ title }, i) => old.items[i]?.line.title !== title);
-  const unmoved = entries.map(({ title }, i) => at(edited < 0 || i < edited ? i : i + shift, title));
-  const moved = entries.map(({ title }, i) => unmoved[i] ?? take([...free].find(({ line }) => line.title === title)));
+  const firstEditedIndex = entries.findIndex(({ title }, i) => old.items[i]?.line.title !== title);
+  const unmoved = entries.map(({ title }, i) => at(firstEditedIndex < 0 || i < firstEditedIndex ? i : i + shift, title));
+  const moved = entries.map(({ title }, i) => unmoved[i] ?? take([...unmatched].find(({ line }) => line.title === title)));
   const isOneEdit = shift === 0 && moved.filter((item) => !item).length === 1;
   const items = entries.map(({ title, number }, i): AgendaItem => {
     const item =
       moved[i] ??
       (isOneEdit ? take(old.items[i]) : undefined) ??
-      take(old.items.find((one) => free.has(one) && isReworded(one.title, title)));
+      take(old.items.find((one) => unmatched.has(one) && isReworded(one.title, title)));
     const line = { title, number };
     if (item && hasSettings(item)) {
       return {
@@ -85,7 +85,7 @@ export function withLines(old: AgendaValues, lines: string, { settings }: SpaceF
     const guessed = kind ? withItemKind(newItem(title), kind, settings) : newItem(title);
     return { ...guessed, key: item?.key ?? ++lastKey, number, line };
   });
-  return { ...old, lines, items, removed: [...free].filter(hasSettings).slice(0, MAX_ITEMS) };
+  return { ...old, lines, items, removed: [...unmatched].filter(hasSettings).slice(0, MAX_ITEMS) };
 }
 
 /** Whether two titles share more than half of their words. */

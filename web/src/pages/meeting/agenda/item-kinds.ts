@@ -13,7 +13,7 @@ type Approval = NonNullable<Rules["approval"]>;
 type Settings = Schemas["SpaceSettings"];
 
 const HALF: Approval = { base: "FOR_AGAINST", comparison: "GT", numerator: "1", denominator: "2" };
-const SHARES: Partial<Record<ItemKind, Approval>> = {
+const MAJORITY_BY_KIND: Partial<Record<ItemKind, Approval>> = {
   basic: HALF,
   "two-thirds": { ...HALF, comparison: "GE", numerator: "2", denominator: "3" },
   "three-quarters": { ...HALF, comparison: "GE", numerator: "3", denominator: "4" },
@@ -21,7 +21,7 @@ const SHARES: Partial<Record<ItemKind, Approval>> = {
 
 const kindOfShare = ({ comparison, numerator, denominator }: Approval) =>
   ITEM_KINDS.find((kind) => {
-    const share = SHARES[kind];
+    const share = MAJORITY_BY_KIND[kind];
     return share?.comparison === comparison && share.numerator === numerator && share.denominator === denominator;
   });
 
@@ -49,7 +49,7 @@ export function withItemKind(item: ItemValues, kind: ItemKind, settings: Setting
   if (kind === "heading") {
     return { ...item, isHeading: true };
   }
-  const share = SHARES[kind];
+  const share = MAJORITY_BY_KIND[kind];
   const isOther = item.system !== "basic" && item.system !== "election";
   const system = share ? "basic" : kind === "election" ? kind : isOther ? item.system : "single-choice";
   const next = { ...(system === item.system ? item : withSystem(item, system, settings)), isHeading: false };

@@ -54,18 +54,18 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
   if (unnamed > 0) {
     names.push(text("proxy.others", { count: unnamed }));
   }
-  const isOutsider = seat.weight === "0";
+  const hasNoOwnWeight = seat.weight === "0";
   // A proxy holder without own weight casts the last giver's vote with their own ballot.
-  const canDiffer = !isReview && !isSettled && together.length > 0 && (!isOutsider || together.length + unnamed > 1);
-  const late = giversOf(seat, terms).filter(({ id }) => !givers.some((giver) => giver.id === id));
+  const canVoteSeparately = !isReview && !isSettled && together.length > 0 && (!hasNoOwnWeight || together.length + unnamed > 1);
+  const lateGivers = giversOf(seat, terms).filter(({ id }) => !givers.some((giver) => giver.id === id));
   return (
     <>
       {names.length > 0 && (
         <p>
-          <strong>{text(isOutsider ? "proxy.held.only" : "proxy.held", { names: formatList(names) })}</strong>
+          <strong>{text(hasNoOwnWeight ? "proxy.held.only" : "proxy.held", { names: formatList(names) })}</strong>
         </p>
       )}
-      {canDiffer &&
+      {canVoteSeparately &&
         (proposal.rules?.secret ? (
           <p class="small">{text("giver.secret")}</p>
         ) : (
@@ -82,7 +82,7 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
             ))}
           </div>
         ))}
-      {late.map(({ id, name }) => (
+      {lateGivers.map(({ id, name }) => (
         <p key={id}>{text("proxy.late", { name })}</p>
       ))}
       {!ballot.stored && !!ballot.voter?.given.length && <p>{text("proxy.unless-you")}</p>}

@@ -20,8 +20,8 @@ import {
 import { ballotStorageKey } from "../../proposal/vote/voter-context";
 import { partsOf, slotOf } from "./slots";
 
-const ANSWER_TIMEOUT = 10_000;
-const RETRY_DELAY = 2000;
+const RESPONSE_TIMEOUT_MS = 10_000;
+const RETRY_DELAY_MS = 2000;
 
 export interface BallotState {
   stored?: Pick<Schemas["MyBallot"], "choice" | "reason" | "receipt"> | null;
@@ -178,7 +178,7 @@ export class Outbox {
           throw cause;
         }
         this.update(id, { isDelayed: !!this.stateOf(id).pending });
-        await pause(Math.max(((cause as Problem).retryAfter ?? 0) * 1000, RETRY_DELAY), signal);
+        await pause(Math.max(((cause as Problem).retryAfter ?? 0) * 1000, RETRY_DELAY_MS), signal);
       }
     }
   }
@@ -186,7 +186,7 @@ export class Outbox {
   /** Runs a request with a timeout. Rejects after `stop`, when another user may be signed in. */
   private limited<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal } = this.stopped;
-    return signal.aborted ? Promise.reject(new Error("stopped")) : withTimeout(ANSWER_TIMEOUT, signal, request);
+    return signal.aborted ? Promise.reject(new Error("stopped")) : withTimeout(RESPONSE_TIMEOUT_MS, signal, request);
   }
 
   private inTurn<T>(work: () => Promise<T>): Promise<T> {

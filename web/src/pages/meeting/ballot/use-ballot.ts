@@ -26,17 +26,17 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: st
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;
   const state = useStore(outbox.ballots)[slot] ?? {};
-  const kept = useDraft(`ballot/${useBallotStorageKey(slot)}`, EMPTY);
+  const savedDraft = useDraft(`ballot/${useBallotStorageKey(slot)}`, EMPTY);
   const [secretDraft, setSecretDraft] = useState(EMPTY);
-  const [draft, setDraft] = isSecret ? [secretDraft, setSecretDraft] : kept;
+  const [draft, setDraft] = isSecret ? [secretDraft, setSecretDraft] : savedDraft;
   const { isChecking, encrypt, check } = useEncryption(proposal);
   const [error, setError] = useState<string | null>(null);
   const [failure, setFailure] = useState<Error | null>(null);
   const [isEncrypting, setEncrypting] = useState(false);
   /** The hash of the stored ballot that the member is changing. */
-  const [changing, setChanging] = useState<string>();
+  const [hashBeingChanged, setChanging] = useState<string>();
   const storedHash = state.stored?.receipt.ballotHash;
-  const replacesHolders = !giverId && !!state.stored?.receipt.castBy;
+  const replacesProxyBallot = !giverId && !!state.stored?.receipt.castBy;
   const choice = withoutWithdrawn(spec, draft.choice);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a stored secret choice is not shown again
   useEffect(() => setSecretDraft(EMPTY), [storedHash]);
@@ -62,7 +62,7 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: st
     failure,
     isChecking,
     isEncrypting,
-    isEditable: !state.pending && (state.stored ? changing === storedHash : !state.hasNoVote),
+    isEditable: !state.pending && (state.stored ? hashBeingChanged === storedHash : !state.hasNoVote),
     change: () => setChanging(storedHash),
     keep: () => setChanging(undefined),
     choose(next: Choice | null): void {
@@ -70,9 +70,9 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: st
       setDraft({ ...draft, choice: next });
     },
     validate(): boolean {
-      const found = validateBallot(spec, choice);
-      setError(found && ballotText(found.key, { count: found.count }));
-      return found === null;
+      const ballotError = validateBallot(spec, choice);
+      setError(ballotError && ballotText(ballotError.key, { count: ballotError.count }));
+      return ballotError === null;
     },
     async send(): Promise<void> {
       const chosen = choiceToSend(spec, choice);
@@ -81,7 +81,7 @@ export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: st
         setEncrypting(true);
         await sendSecret(chosen).catch(setFailure);
         setEncrypting(false);
-      } else if (state.stored && !replacesHolders && isSameChoice(chosen, state.stored.choice)) {
+      } else if (state.stored && !replacesProxyBallot && isSameChoice(chosen, state.stored.choice)) {
         setChanging(undefined);
       } else {
         void outbox.cast(slot, newPendingBallot(chosen, ""));

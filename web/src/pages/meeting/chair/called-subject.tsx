@@ -40,10 +40,10 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
   const mayOpen = offices.isChair && floor.state === "NOTICED";
   const kinds = mayOpen ? votesToOpen(subject, floor) : [];
   const mayAmend = !amendment && voting !== null && !isVotedOn(item.id, floor);
-  const prepares = kinds.length > 0 || (mayOpen && mayAmend && item.amendments.some(isUndecided));
+  const showsOpeningControls = kinds.length > 0 || (mayOpen && mayAmend && item.amendments.some(isUndecided));
   const excluded = vote?.excluded ?? nextExcluded(item);
   const reason = subject.votes.find(({ proposalId }) => proposalId === vote?.proposalId)?.cancelReason;
-  const opening = prepares && <VoteOpening {...{ live, register, floor, subject, kinds }} />;
+  const openingControls = showsOpeningControls && <VoteOpening {...{ live, register, floor, subject, kinds }} />;
   return (
     <section class="card stack">
       <SubjectHeading subject={subject} vote={vote} />
@@ -63,11 +63,11 @@ export function CalledSubject({ live, register, floor, subject, call }: Props) {
           {text("to-sheet")}
         </a>
       )}
-      {vote?.phase !== "CLOSED" && opening}
-      {!prepares && excluded.length > 0 && <Exclusions {...{ register, excluded }} />}
+      {vote?.phase !== "CLOSED" && openingControls}
+      {!showsOpeningControls && excluded.length > 0 && <Exclusions {...{ register, excluded }} />}
       {voting && !vote && !offices.isChair && <p class="quiet">{text("chair.only")}</p>}
       <HallSubject {...{ meeting, subject, vote }} />
-      {vote?.phase === "CLOSED" && opening}
+      {vote?.phase === "CLOSED" && openingControls}
       {kinds.includes("AGAIN") && fillsSeats(rules) && <p class="quiet small">{text("again.withdraw")}</p>}
       {mayAmend && (
         <>

@@ -53,7 +53,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
   };
   const resume = async () =>
     live.applyFloor((await api.delete("/api/v1/meetings/{id}/floor/end", { path: { id } })).data);
-  const kind = subject?.voting && !floor.vote ? "" : "primary";
+  const nextButtonStyle = subject?.voting && !floor.vote ? "" : "primary";
   return (
     <>
       {floor.state === "ENDED" && (
@@ -75,11 +75,11 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
             {text("next-item")}
           </button>
         ) : next ? (
-          <ActionButton kind={kind} onPress={() => call(next.id)}>
+          <ActionButton kind={nextButtonStyle} onPress={() => call(next.id)}>
             {text(subject?.amendment ? "back-to-item" : "next-item")}
           </ActionButton>
         ) : (
-          <a class={`button ${kind}`} href={`/m/${id}/minutes`}>
+          <a class={`button ${nextButtonStyle}`} href={`/m/${id}/minutes`}>
             {text("to-minutes")}
           </a>
         )}

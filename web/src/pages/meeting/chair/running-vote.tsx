@@ -27,15 +27,15 @@ type Props = OfficerProps & { vote: FloorVote; rules: Rules };
 /** The buttons that end an open vote or keep it open, and the members who have not voted. */
 export function RunningVote(props: Props) {
   const { live, vote, rules } = props;
-  const [pendingClose, ask] = useState<{ paper: boolean } | null>(null);
+  const [pendingClose, setPendingClose] = useState<{ paper: boolean } | null>(null);
   const path = { id: vote.proposalId };
   const hasPaper = live.meeting.details.paper;
   const close = async (body: { paper: boolean; seconds?: number }) => {
     await api.post("/api/v1/proposals/{id}/close", { path, body });
-    ask(null);
+    setPendingClose(null);
   };
   const closeOrAsk = async (paper: boolean) =>
-    closingDoubts(vote, rules, paper).length > 0 ? ask({ paper }) : close({ paper });
+    closingDoubts(vote, rules, paper).length > 0 ? setPendingClose({ paper }) : close({ paper });
   const isNearEnd = useSecondsLeft(vote.endsAt) < 600;
   return (
     <>
@@ -58,7 +58,7 @@ export function RunningVote(props: Props) {
       )}
       {vote.closing && hasPaper && <p class="quiet">{text(vote.paper ? "close.with-paper" : "close.without-paper")}</p>}
       {vote.voted < vote.of && <Disclosure title={text("missing")}>{() => <MissingVoters {...props} />}</Disclosure>}
-      {pendingClose && <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => ask(null)} />}
+      {pendingClose && <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => setPendingClose(null)} />}
     </>
   );
 }

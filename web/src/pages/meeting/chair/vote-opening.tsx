@@ -35,10 +35,10 @@ interface Props extends OfficerProps {
 export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
   const { meeting } = live;
   const desk = useDesk(live);
-  const [kindToConfirm, ask] = useState<VoteKind | null>(null);
-  const [chosen, setChosen, clear] = useDraft<string[] | null>(`excluded/${subject.item.id}`, null);
+  const [kindToConfirm, setKindToConfirm] = useState<VoteKind | null>(null);
+  const [chosenExclusions, setChosenExclusions, clear] = useDraft<string[] | null>(`excluded/${subject.item.id}`, null);
   // The server refuses to exclude someone who has left the space.
-  const excluded = (chosen ?? nextExcluded(subject.item)).filter((id) => register.byId.has(id));
+  const excluded = (chosenExclusions ?? nextExcluded(subject.item)).filter((id) => register.byId.has(id));
   const rules = subject.voting?.rules ?? {};
   const scale = rules.oneMemberOneVote ? { weightDecimals: meeting.weightDecimals } : live.scale;
   const outlook = desk.data && outlookOf({ people: register.people, desk: desk.data, scale }, rules, excluded);
@@ -49,7 +49,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
     try {
       const { data } = await api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body });
       clear();
-      ask(null);
+      setKindToConfirm(null);
       live.applyFloor(data);
     } catch (problem) {
       live.reload();
@@ -76,7 +76,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
               <ActionButton
                 key={subject.id + kind}
                 kind={labelOf(kind) === "AGAIN" ? "" : "primary"}
-                onPress={async () => (doubtsOf(kind, known).length > 0 ? ask(kind) : open(kind))}
+                onPress={async () => (doubtsOf(kind, known).length > 0 ? setKindToConfirm(kind) : open(kind))}
                 errorText={causeOf}
               >
                 {text(`open.${labelOf(kind)}`)}
@@ -93,7 +93,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
                 find={register.searchMembers}
                 multiple
                 value={excluded}
-                onChange={setChosen}
+                onChange={setChosenExclusions}
               />
             )}
           </Disclosure>
@@ -103,7 +103,7 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
               doubts={doubtsOf(kindToConfirm, known)}
               outlook={known}
               onOpen={() => open(kindToConfirm)}
-              onClose={() => ask(null)}
+              onClose={() => setKindToConfirm(null)}
             />
           )}
         </>

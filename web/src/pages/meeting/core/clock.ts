@@ -1,15 +1,15 @@
 // The server's time minus this device's, in milliseconds. Countdowns follow the server, which ends votes.
 import { useEffect, useState } from "preact/hooks";
 
-let offset = 0;
+let offsetMillis = 0;
 
 /** Updates the offset. A delayed event understates it, so the largest value per connection is kept. */
 export function syncClock(serverTime: string, isNewConnection: boolean): void {
   const seen = Date.parse(serverTime) - Date.now();
-  offset = isNewConnection ? seen : Math.max(offset, seen);
+  offsetMillis = isNewConnection ? seen : Math.max(offsetMillis, seen);
 }
 
-export const serverNow = (): number => Date.now() + offset;
+export const serverNow = (): number => Date.now() + offsetMillis;
 
 export function secondsLeft(endsAt: string): number {
   return Math.max(0, Math.round((Date.parse(endsAt) - serverNow()) / 1000));

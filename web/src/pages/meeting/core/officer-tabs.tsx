@@ -19,10 +19,10 @@ export default function OfficerTabs({ id, stages, current }: Props) {
   // On a phone the current one can be out of sight.
   // biome-ignore lint/correctness/useExhaustiveDependencies: another language has other widths, or another direction
   useLayoutEffect(() => {
-    const all = nav.current?.getBoundingClientRect();
+    const navBox = nav.current?.getBoundingClientRect();
     const tab = nav.current?.querySelector("[aria-current]")?.getBoundingClientRect();
-    if (all && tab) {
-      nav.current?.scrollBy({ left: tab.x + tab.width / 2 - all.x - all.width / 2, behavior: "instant" });
+    if (navBox && tab) {
+      nav.current?.scrollBy({ left: tab.x + tab.width / 2 - navBox.x - navBox.width / 2, behavior: "instant" });
     }
   }, [language()]);
   return (

@@ -44,9 +44,9 @@ export function useMeeting(id: string, follows: "texts" | "all"): Loaded<LiveMee
   const overview = useRecentSpaceOverview(meeting && !hasLink ? meeting.spaceId : null);
 
   const isBehind = meeting && floor && floor.version > meeting.version;
-  const wanted = isBehind && (follows === "all" || lacksTexts(meeting, floor)) ? floor.version : null;
-  useEffect(() => setVersion((old) => wanted ?? old), [wanted]);
-  usePolling(loaded.reload, wanted !== null && loaded.problem !== null);
+  const versionToLoad = isBehind && (follows === "all" || lacksTexts(meeting, floor)) ? floor.version : null;
+  useEffect(() => setVersion((old) => versionToLoad ?? old), [versionToLoad]);
+  usePolling(loaded.reload, versionToLoad !== null && loaded.problem !== null);
 
   const reload = () => {
     loaded.reload();

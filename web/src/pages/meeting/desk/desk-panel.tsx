@@ -34,7 +34,7 @@ import { WaitingEntries } from "./waiting-entries";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
-const SHORT_REGISTER = 500;
+const MAX_PEOPLE_FOR_POLLING = 500;
 
 /** The check-in desk of a meeting: attendance totals, entries that await confirmation, and the member list. */
 export default function DeskPanel({ live }: { live: LiveMeeting }) {
@@ -73,26 +73,26 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   );
   const ownWaiting = desk.proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy === account.value?.id);
   // Ids missing from the register: another desk has added a member, or an invitee has accepted.
-  const unknown = [...desk.present, ...desk.proxies.flatMap(({ memberId, holderId }) => [memberId, holderId])]
+  const unknownIds = [...desk.present, ...desk.proxies.flatMap(({ memberId, holderId }) => [memberId, holderId])]
     .filter((one) => !register.byId.has(one))
     .join();
-  useEffect(() => (unknown ? onNewMember() : undefined), [unknown, onNewMember]);
+  useEffect(() => (unknownIds ? onNewMember() : undefined), [unknownIds, onNewMember]);
 
   // Poll while invitees are listed: the event stream does not report that one has accepted.
-  const isWorthPolling = found.length === 1 || register.people.length <= SHORT_REGISTER;
+  const isWorthPolling = found.length === 1 || register.people.length <= MAX_PEOPLE_FOR_POLLING;
   usePolling(onNewMember, isWorthPolling && found.some(({ invited }) => invited));
 
   // `journal` is the attendance log's length. The stream is throttled, so use the desk's counts if they are newer.
   const floor =
     live.floor && desk.journal > live.floor.journal ? { ...live.floor, attendance: desk.attendance } : live.floor;
   const isPostal = details.form === "POSTAL";
-  const isOpen = isPostal
+  const acceptsEntries = isPostal
     ? state === "NOTICED" && Date.parse(details.startsAt) > serverNow()
     : state === "NOTICED" || state === "ENDED";
-  const canWrite = isOpen && live.offices.isOfficer;
+  const canWrite = acceptsEntries && live.offices.isOfficer;
   const isAfterwards = heldAt !== null || state === "ENDED";
   const shownTime = heldAt ?? toZonedInput(presetTime(live.meeting, serverNow()), zone);
-  const showNew = (name?: string) => {
+  const showNewMember = (name?: string) => {
     setTyped(name ?? typed);
     onNewMember();
   };
@@ -111,8 +111,8 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   return (
     <>
       <AttendanceBar live={{ floor }} />
-      {!canWrite && <Notice icon="lock">{text(isOpen ? "desk.officers-only" : "desk.closed")}</Notice>}
-      {!isOpen && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && <p>{text("desk.late-proxy")}</p>}
+      {!canWrite && <Notice icon="lock">{text(acceptsEntries ? "desk.officers-only" : "desk.closed")}</Notice>}
+      {!acceptsEntries && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && <p>{text("desk.late-proxy")}</p>}
       {canWrite && isAfterwards && (
         <Notice
           icon="clock"
@@ -181,7 +181,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
             key={person.id}
             {...{ live, register, person, canWrite, isAfterwards, enter, desk, onChange }}
             mayCheckIn={() => mayCheckIn(live, zone)}
-            onNewMember={showNew}
+            onNewMember={showNewMember}
             standing={standingOf(person.id)}
           />
         )}
@@ -189,7 +189,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
       {canWrite && <FormerGivers {...{ desk, register, enter }} />}
       {canWrite && (
         <div class="row">
-          {live.offices.isAdmin && !isRehearsal(live.meeting) && <GuestButton live={live} onAdded={showNew} />}
+          {live.offices.isAdmin && !isRehearsal(live.meeting) && <GuestButton live={live} onAdded={showNewMember} />}
           {!isPostal && !isAfterwards && (
             <button
               type="button"

@@ -22,8 +22,8 @@ interface Props extends MemberProps {
 export function DeskRow(props: Props) {
   const { live, register, person, desk, canWrite, onChange, standing } = props;
   const { where, given, holds, waits } = standing;
-  const isBarred = person.invited && isRehearsal(live.meeting);
-  const last = desk.recent.find(({ memberId }) => memberId === person.id);
+  const isInviteeInRehearsal = person.invited && isRehearsal(live.meeting);
+  const lastEntry = desk.recent.find(({ memberId }) => memberId === person.id);
   const facts = [
     person.number && deskText("number", { number: person.number }),
     BigInt(person.weight) !== unitWeight(live.space ?? {}) &&
@@ -52,13 +52,13 @@ export function DeskRow(props: Props) {
             <p>{text("proxy.holds", { names: formatList(holds.map((id) => register.byId.get(id)?.name ?? "…")) })}</p>
           )}
           {isLate(props) && <p>{deskText("next-item")}</p>}
-          {canWrite && isBarred && <p>{deskText("rehearsal.invited")}</p>}
+          {canWrite && isInviteeInRehearsal && <p>{deskText("rehearsal.invited")}</p>}
         </div>
-        {canWrite && last && (last.onlyBy === null || last.onlyBy === account.value?.id) && (
-          <UndoButton key={last.number} {...{ live, register, desk, onChange }} entry={last} />
+        {canWrite && lastEntry && (lastEntry.onlyBy === null || lastEntry.onlyBy === account.value?.id) && (
+          <UndoButton key={lastEntry.number} {...{ live, register, desk, onChange }} entry={lastEntry} />
         )}
       </div>
-      {canWrite && !isBarred && <MemberButtons {...props} />}
+      {canWrite && !isInviteeInRehearsal && <MemberButtons {...props} />}
     </li>
   );
 }

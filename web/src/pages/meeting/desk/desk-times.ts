@@ -1,17 +1,17 @@
 // Rules for the time of a check-in: its default, its earliest value, and when it is suspiciously early.
 import type { Meeting } from "../core/types";
 
-const MINUTE = 60_000;
+const MINUTE_MS = 60_000;
 
 /** A check-in this long before the start is probably a mistake. */
-const LONG_BEFORE = 180 * MINUTE;
+const LONG_BEFORE_MS = 180 * MINUTE_MS;
 
 type Timed = Pick<Meeting, "details" | "steps" | "origin">;
 
 export const isRehearsal = ({ origin }: Pick<Meeting, "origin">) => origin?.kind === "REHEARSAL";
 
 export function isLongBefore(meeting: Timed, now: number): boolean {
-  return !isRehearsal(meeting) && Date.parse(meeting.details.startsAt) - now > LONG_BEFORE;
+  return !isRehearsal(meeting) && Date.parse(meeting.details.startsAt) - now > LONG_BEFORE_MS;
 }
 
 /** The earliest valid check-in time: when the notice or the last postponement was sent. */
@@ -28,6 +28,6 @@ export function presetTime(meeting: Timed, now: number): Date {
 /** The field has no seconds, so a time less than a minute too early is rounded up to the earliest one. */
 export function acceptedTime(meeting: Timed, typed: string): string {
   const earliest = earliestOf(meeting);
-  const lead = Date.parse(earliest) - Date.parse(typed);
-  return lead >= 0 && lead < MINUTE ? earliest : typed;
+  const tooEarlyByMs = Date.parse(earliest) - Date.parse(typed);
+  return tooEarlyByMs >= 0 && tooEarlyByMs < MINUTE_MS ? earliest : typed;
 }

@@ -19,7 +19,7 @@ import type { Standing } from "./standings";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
 /** How long the buttons stay inactive after a change. Longer than a double tap. */
-const SETTLE_DELAY = 700;
+const SETTLE_DELAY_MS = 700;
 
 export interface MemberProps extends OfficerProps {
   person: RegisterEntry;
@@ -113,7 +113,7 @@ export function MemberButtons(props: MemberProps) {
 function useSettled(state: string): boolean {
   const [settled, setSettled] = useState(state);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(state), SETTLE_DELAY);
+    const timer = setTimeout(() => setSettled(state), SETTLE_DELAY_MS);
     return () => clearTimeout(timer);
   }, [state]);
   return settled === state;

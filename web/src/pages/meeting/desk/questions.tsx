@@ -24,7 +24,7 @@ export async function mayCheckIn({ meeting, offices }: LiveMeeting, zone: string
   if (!isLongBefore(meeting, serverNow()) || tabStorage.getItem(key) === details.startsAt) {
     return true;
   }
-  const isMeant = await confirm({
+  const isConfirmed = await confirm({
     title: text("early"),
     action: text("early.action"),
     body: (
@@ -42,8 +42,8 @@ export async function mayCheckIn({ meeting, offices }: LiveMeeting, zone: string
       </>
     ),
   });
-  if (isMeant) {
+  if (isConfirmed) {
     tabStorage.setItem(key, details.startsAt);
   }
-  return isMeant;
+  return isConfirmed;
 }

@@ -24,7 +24,7 @@ const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting")
 const HallBallot = lazy(() => import("../ballot/hall-ballot"), ["ballot", "vote"], null, "at-once");
 
 /** A text with more characters is folded during its vote, to keep the ballot in view. */
-const LONG_TEXT = 240;
+const LONG_TEXT_CHARS = 240;
 
 /** Shows members the item or amendment that the chair has called, with its ballot and its result. */
 export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
@@ -76,7 +76,7 @@ export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor
 
 function FoldedText({ body }: { body: string }) {
   const whole = <ItemText of={{ body }} />;
-  return body.length > LONG_TEXT ? <Disclosure title={text("read")}>{() => whole}</Disclosure> : whole;
+  return body.length > LONG_TEXT_CHARS ? <Disclosure title={text("read")}>{() => whole}</Disclosure> : whole;
 }
 
 /** Shows the outcome from the stream at once. Loads the numbers after a random delay, to spread the load. */

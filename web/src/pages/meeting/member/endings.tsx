@@ -9,9 +9,9 @@ import type { LiveMeeting } from "../core/use-meeting";
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 /** To spread the load, clients wait a random time of up to this many milliseconds per attendee, with a cap. */
-const [SPREAD, MAX_SPREAD] = [8, 10_000];
+const [DELAY_PER_MEMBER_MS, MAX_DELAY_MS] = [8, 10_000];
 
-export const randomDelay = (members: number) => Math.random() * Math.min(members * SPREAD, MAX_SPREAD);
+export const randomDelay = (members: number) => Math.random() * Math.min(members * DELAY_PER_MEMBER_MS, MAX_DELAY_MS);
 
 const onAgenda = (meeting: Meeting, { itemId, amendmentId, proposalId }: VoteState) =>
   subjectOf(meeting, amendmentId ?? itemId)?.votes.find((one) => one.proposalId === proposalId);
@@ -32,14 +32,14 @@ export function lacksEndings(meeting: Meeting, { version, votes }: Floor): boole
 
 /** Reloads the meeting after a random delay if it lacks winners or a cancellation. */
 export function useEndings({ meeting, apply }: LiveMeeting, floor: Floor): void {
-  const wanted = lacksEndings(meeting, floor) ? floor.version : undefined;
+  const versionToLoad = lacksEndings(meeting, floor) ? floor.version : undefined;
   const members = floor.attendance?.people ?? 0;
   const [version, setVersion] = useState<number>();
   // biome-ignore lint/correctness/useExhaustiveDependencies: an arrival must not restart the delay
   useEffect(() => {
-    const timer = setTimeout(() => setVersion(wanted), randomDelay(members));
+    const timer = setTimeout(() => setVersion(versionToLoad), randomDelay(members));
     return () => clearTimeout(timer);
-  }, [wanted]);
+  }, [versionToLoad]);
   const { data } = useGet(version ? "/api/v1/meetings/{id}" : null, { path: { id: meeting.id }, query: { version } });
   useEffect(() => void (data && apply(data)), [data, apply]);
 }

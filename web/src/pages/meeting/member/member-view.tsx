@@ -32,8 +32,8 @@ const PostalBallots = lazy(
   "at-once",
 );
 
-const SIGNED = { addressOf: signedUrlOf };
-const OPEN = {};
+const SIGNED_FILE_ACCESS = { addressOf: signedUrlOf };
+const PUBLIC_FILE_ACCESS = {};
 
 interface Props {
   live: LiveMeeting;
@@ -52,31 +52,31 @@ export default function MemberView({ live, floor, link }: Props) {
   useEndings(live, floor);
 
   const isPostal = meeting.details.form === "POSTAL";
-  const isOn = floor.state === "NOTICED";
-  const isCalled = isOn && floor.subjectId !== null;
-  const open = floor.votes.filter(({ phase }) => isPostal && seat && phase === "ACTIVE");
-  const onBallot = open.flatMap((vote) => {
+  const isOngoing = floor.state === "NOTICED";
+  const isCalled = isOngoing && floor.subjectId !== null;
+  const openPostalVotes = floor.votes.filter(({ phase }) => isPostal && seat && phase === "ACTIVE");
+  const onBallot = openPostalVotes.flatMap((vote) => {
     const [proposal, subject] = [proposalOf(meeting, vote), subjectOf(meeting, vote.itemId)];
     return proposal && subject ? { proposal, number: subject.number, terms: termsOf(subject.item, floor) } : [];
   });
   const facts = <MeetingFacts live={live} state={floor.state} />;
   return (
     <VoterContext.Provider value={{ ...voter, holder: seat?.proxy }}>
-      <FileAccessContext.Provider value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED : OPEN}>
+      <FileAccessContext.Provider value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED_FILE_ACCESS : PUBLIC_FILE_ACCESS}>
         <div class="stack member-view">
           {seat && <OutboxNotice live={live} seat={seat} />}
           {!isCalled && facts}
-          {isOn && person === null && (
+          {isOngoing && person === null && (
             <p class="row">
               <SignInLink />
               <a href="/code">{text("code")}</a>
             </p>
           )}
-          {isOn && seat && <Presence live={live} seat={seat} name={person?.displayName ?? ""} />}
-          {isOn && !isPostal && <CurrentSubject live={live} floor={floor} seat={seat} />}
-          {isOn && seat && <Proxies live={live} floor={floor} seat={seat} />}
+          {isOngoing && seat && <Presence live={live} seat={seat} name={person?.displayName ?? ""} />}
+          {isOngoing && !isPostal && <CurrentSubject live={live} floor={floor} seat={seat} />}
+          {isOngoing && seat && <Proxies live={live} floor={floor} seat={seat} />}
           {seat && onBallot.length > 0 && <PostalBallots votes={onBallot} seat={seat} />}
-          <Agenda live={live} floor={floor} seat={seat} without={open.map(({ itemId }) => itemId)} />
+          <Agenda live={live} floor={floor} seat={seat} without={openPostalVotes.map(({ itemId }) => itemId)} />
           {isCalled && facts}
         </div>
       </FileAccessContext.Provider>

@@ -29,8 +29,8 @@ export function Presence({
   const { chairId, secretaryId, tellerIds } = meeting.officers;
   const path = { id: meeting.id };
   const join = async () => {
-    const ends = seat.proxy && text("join.ends-proxy", { name: seat.proxy.name });
-    if (!ends || (await confirm({ title: text("join"), body: ends, action: text("join") }))) {
+    const proxyEndWarning = seat.proxy && text("join.ends-proxy", { name: seat.proxy.name });
+    if (!proxyEndWarning || (await confirm({ title: text("join"), body: proxyEndWarning, action: text("join") }))) {
       seat.apply(await api.put(PRESENCE, { path }));
     }
   };

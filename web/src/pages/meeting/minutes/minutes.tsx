@@ -45,7 +45,7 @@ function Minutes({ live, hasOnlyLink }: Props) {
   }
   const isFinished = state === "FINISHED";
   const hasArchive = isFinished && !hasOnlyLink && origin?.kind !== "REHEARSAL";
-  const writes = offices.isChair || offices.isSecretary;
+  const canWrite = offices.isChair || offices.isSecretary;
   const saveArchive = async () => saveFile(await api.file("/api/v1/meetings/{id}/floor/archive", { path: { id } }));
   const files = (
     <>
@@ -69,8 +69,8 @@ function Minutes({ live, hasOnlyLink }: Props) {
           {text("finished")}
         </Notice>
       )}
-      {!isFinished && !writes && <p>{text("who")}</p>}
-      {writes ? <Writing live={live}>{files}</Writing> : files}
+      {!isFinished && !canWrite && <p>{text("who")}</p>}
+      {canWrite ? <Writing live={live}>{files}</Writing> : files}
       {hasArchive && (
         <>
           <div class="row">

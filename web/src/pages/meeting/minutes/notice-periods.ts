@@ -5,7 +5,7 @@ import type { Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 /** The usual notice period. The notice form warns below the same number of days. */
 export const USUAL_DAYS = 21;
 
@@ -19,7 +19,7 @@ export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) 
   return (origin?.kind === "REHEARSAL" ? [] : sent).map((step, i) => ({
     step,
     due: dueAfter(i),
-    days: Math.max(0, Math.floor((Date.parse(dueAfter(i)) - Date.parse(step.at)) / DAY)),
+    days: Math.max(0, Math.floor((Date.parse(dueAfter(i)) - Date.parse(step.at)) / DAY_MS)),
     setsDate: i === 0 || Date.parse(dueAfter(i)) !== Date.parse(dueAfter(i - 1)),
   }));
 }

@@ -34,13 +34,13 @@ export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
 }
 
 function labelled(votes: readonly Vote[]): LabelledVote[] {
-  const isWhole = (vote: Vote) => vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
+  const isCountedFirstRound = (vote: Vote) => vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
   return votes.map((vote, i) => ({
     vote,
     amendment: null,
     label: text(
-      `vote.${vote.kind === "SECOND_ROUND" ? vote.kind : votes.slice(0, i).some(isWhole) ? "AGAIN" : "FIRST"}`,
+      `vote.${vote.kind === "SECOND_ROUND" ? vote.kind : votes.slice(0, i).some(isCountedFirstRound) ? "AGAIN" : "FIRST"}`,
     ),
-    isRepeated: votes.slice(i + 1).some(isWhole),
+    isRepeated: votes.slice(i + 1).some(isCountedFirstRound),
   }));
 }

@@ -39,14 +39,14 @@ function Editor({ live }: { live: LiveMeeting }) {
       (state === "DRAFT" && !!origin && version === 1) ||
       ((state === "DRAFT" || state === "NOTICED") && readDraft(draftKey(meeting)) !== null),
   );
-  const show = (edits: boolean) => {
+  const switchView = (edits: boolean) => {
     setEditing(edits);
     document.querySelector<HTMLElement>("main h1")?.focus();
   };
   const Overview = state === "DRAFT" ? PlanReview : LaterChanges;
   return isEditing ? (
-    <LazyPlanForm spaceId={meeting.spaceId} live={live} onDone={() => show(false)} />
+    <LazyPlanForm spaceId={meeting.spaceId} live={live} onDone={() => switchView(false)} />
   ) : (
-    <Overview live={live} onEdit={() => show(true)} />
+    <Overview live={live} onEdit={() => switchView(true)} />
   );
 }

@@ -49,7 +49,7 @@ export function Letter(props: Props) {
         )}
         <Corrections meeting={live.meeting} zone={zone} />
         <Invitation {...props} />
-        <WayIn {...props} />
+        <AccessInstructions {...props} />
         <Agenda meeting={live.meeting} />
       </section>
       {canVote && paper && Ballots && <Ballots live={live} zone={zone} person={person} />}
@@ -112,7 +112,7 @@ function Invitation({ live, zone, person }: Props) {
   );
 }
 
-function WayIn({ live, person, code }: Props) {
+function AccessInstructions({ live, person, code }: Props) {
   if (person.invited) {
     return <p>{text("way.invited")}</p>;
   }

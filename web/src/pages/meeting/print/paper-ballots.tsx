@@ -25,20 +25,20 @@ export function PaperBallots({ live, zone, person }: { live: LiveMeeting; zone: 
   const { meeting } = live;
   const scale = live.space ?? live.scale;
   const isPostal = meeting.details.form === "POSTAL";
-  const open = meeting.items.filter(({ voting }) => voting && !voting.rules?.secret);
+  const nonSecret = meeting.items.filter(({ voting }) => voting && !voting.rules?.secret);
   const secret = meeting.items.filter(({ voting }) => voting?.rules?.secret);
   const end = formatInFull(meeting.details.endsAt, zone);
   const slips = ({ voting }: Item) => slipsOf(voting?.rules?.oneMemberOneVote ? `${unitWeight(scale)}` : person.weight);
   return (
     <>
-      {(open.length > 0 || (isPostal && secret.length > 0)) && (
+      {(nonSecret.length > 0 || (isPostal && secret.length > 0)) && (
         <section class="paper">
           <SheetHead live={live} zone={zone} title={text("ballot", { name: person.name })} />
           <p>
             {isPostal ? text("ballot.return", { end }) : text("ballot.bring")} {text("ballot.online")}{" "}
             {secret.length > 0 && text(isPostal ? "ballot.envelope" : "ballot.urn")}
           </p>
-          {open.map((item) => (
+          {nonSecret.map((item) => (
             <Slip key={item.id} meeting={meeting} item={item} mark={isPostal ? "" : person.name} />
           ))}
           {isPostal && <WriteLines labels={[text("sign.date"), text("sign")]} />}

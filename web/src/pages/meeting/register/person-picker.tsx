@@ -30,7 +30,7 @@ export function PersonPicker({ name, label, register, find, value, multiple = fa
   const [typed, setTyped] = useState("");
   const [found, setFound] = useState<readonly Named[] | Error | null>(null);
   const latest = useRef("");
-  const type = async (next: string) => {
+  const onType = async (next: string) => {
     latest.current = next;
     setTyped(next);
     const answer = next.trim() === "" ? null : await Promise.resolve(find(next.trim())).catch((cause: Error) => cause);
@@ -40,7 +40,7 @@ export function PersonPicker({ name, label, register, find, value, multiple = fa
   };
   const choose = (id: string) => {
     onChange(multiple ? [...new Set([...value, id])] : [id]);
-    void type("");
+    void onType("");
   };
   return (
     <div class="stack tight person-picker">
@@ -54,7 +54,7 @@ export function PersonPicker({ name, label, register, find, value, multiple = fa
         title={text("choose")}
         maxLength={100}
         value={typed}
-        onInput={({ currentTarget }) => type(currentTarget.value)}
+        onInput={({ currentTarget }) => onType(currentTarget.value)}
         onKeyDown={ignoreEnter}
       />
       <div class="entry-actions" aria-live="polite">

@@ -42,7 +42,7 @@ export default function Wall({ live }: { live: LiveMeeting }) {
           {vote && <VoteProgress vote={vote} />}
           {isOn && <LeftOut floor={floor} />}
         </div>
-        {isOn && (isOpen || subject === null) && <WayIn id={meeting.id} isOpen={isOpen} />}
+        {isOn && (isOpen || subject === null) && <JoinInstructions id={meeting.id} isOpen={isOpen} />}
       </div>
       {isOn && <AttendanceBar live={live} />}
     </>
@@ -50,7 +50,7 @@ export default function Wall({ live }: { live: LiveMeeting }) {
 }
 
 /** Shows attendees the QR code and URLs to join by phone. The home page links signed-in members to the meeting. */
-function WayIn({ id, isOpen }: { id: string; isOpen: boolean }) {
+function JoinInstructions({ id, isOpen }: { id: string; isOpen: boolean }) {
   const address = (path: string) => <strong dir="ltr">{location.host + path}</strong>;
   return (
     <div class={isOpen ? "wall-way-in open" : "wall-way-in"}>

@@ -26,14 +26,14 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
     .flatMap(({ id }) => subjectOf(meeting, id) ?? [])
     .flatMap((subject) => votesToOpen(subject, floor).map((kind) => ({ key: `${subject.id}/${kind}`, subject, kind })))
     .filter(({ kind }) => kind !== "AGAIN" || live.offices.isChair);
-  const [picked, pick] = useState("");
+  const [picked, setPicked] = useState("");
   const option = options.find(({ key }) => key === picked);
-  const enter = async ({ heldAt = "" }: FormValues, all: FormData) => {
+  const submit = async ({ heldAt = "" }: FormValues, formData: FormData) => {
     if (!option) {
       throw fieldProblem("subjectId", text("choose"));
     }
     const { subject, kind } = option;
-    const excluded = all.getAll("excluded").flatMap((id) => String(id).trim() || []);
+    const excluded = formData.getAll("excluded").flatMap((id) => String(id).trim() || []);
     const body = {
       subjectId: subject.id,
       textHash: subject.text.hash,
@@ -42,7 +42,7 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
       heldAt: requireTime("heldAt", heldAt, zone),
     };
     live.applyFloor((await api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body })).data);
-    pick("");
+    setPicked("");
   };
   const labelOf = ({ number, item, amendment }: Subject, kind: VoteKind) => {
     const mover =
@@ -57,14 +57,14 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
       label={text("afterwards.vote")}
       title={text("afterwards.vote")}
       action={text("to-sheet")}
-      onSubmit={enter}
+      onSubmit={submit}
     >
       <p>{text("afterwards.hint")}</p>
       <Select
         name="subjectId"
         label={text("sheet.which")}
         value={option?.key ?? ""}
-        onChange={({ currentTarget }) => pick(currentTarget.value)}
+        onChange={({ currentTarget }) => setPicked(currentTarget.value)}
         required
       >
         <option value="" />

@@ -7,9 +7,9 @@ import { type Sheet, type SheetValues, sheetRequest, takingPart, weightsWith } f
 /** The voters with neither an online ballot nor a row, except those whose proxy holder casts their weight. */
 export function uncountedVoters({ missing, rows }: Pick<Sheet, "missing" | "rows">): string[] {
   const entered = new Set(rows.map(({ voterId }) => voterId));
-  const without = new Set(missing.map(({ voterId }) => voterId).filter((id) => !entered.has(id)));
+  const unenteredIds = new Set(missing.map(({ voterId }) => voterId).filter((id) => !entered.has(id)));
   return missing.flatMap(({ voterId, holderId }) =>
-    without.has(voterId) && without.has(holderId ?? voterId) ? voterId : [],
+    unenteredIds.has(voterId) && unenteredIds.has(holderId ?? voterId) ? voterId : [],
   );
 }
 

@@ -15,13 +15,13 @@ const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("
  * paper) needs no question, because its page explains it.
  */
 export async function mayConfirm(sheet: Sheet, register: Register): Promise<boolean> {
-  const left = sheet.rows.length === 0 ? [] : uncountedVoters(sheet);
+  const uncounted = sheet.rows.length === 0 ? [] : uncountedVoters(sheet);
   const body = (
     <>
       <p>
-        {text("doubt.missing", { count: left.length })} {text("confirm.final")}
+        {text("doubt.missing", { count: uncounted.length })} {text("confirm.final")}
       </p>
-      <ShortList of={inRegisterOrder(left, register)}>
+      <ShortList of={inRegisterOrder(uncounted, register)}>
         {(id) => (
           <li key={id}>
             <MemberName id={id} register={register} />
@@ -30,13 +30,13 @@ export async function mayConfirm(sheet: Sheet, register: Register): Promise<bool
       </ShortList>
     </>
   );
-  return left.length === 0 || confirm({ title: text("confirm.question"), body, action: text("confirm.anyway") });
+  return uncounted.length === 0 || confirm({ title: text("confirm.question"), body, action: text("confirm.anyway") });
 }
 
 /** Asks before counting the vote without any paper ballots; false if canceled. */
 export function mayWaive(sheet: Sheet, losses: ReturnType<typeof waiverLosses>, register: Register): Promise<boolean> {
   const { ballots, tellerId, needsSecond } = losses;
-  const left = uncountedVoters({ ...sheet, rows: [] }).length;
+  const uncounted = uncountedVoters({ ...sheet, rows: [] }).length;
   const body = (
     <>
       {tellerId && (
@@ -46,7 +46,7 @@ export function mayWaive(sheet: Sheet, losses: ReturnType<typeof waiverLosses>, 
       )}
       {ballots > 0 && <p>{text("waive.ballots", { number: ballots })}</p>}
       <p>
-        {left > 0 && `${text("doubt.missing", { count: left })} `}
+        {uncounted > 0 && `${text("doubt.missing", { count: uncounted })} `}
         {text(needsSecond ? "waive.second" : "confirm.final")}
       </p>
     </>

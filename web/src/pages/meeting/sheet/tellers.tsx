@@ -21,20 +21,20 @@ const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("me
 /** The tellers' page content: paper ballots to enter or confirm, postal letters, and votes recorded afterwards. */
 export default function Tellers({ live }: { live: LiveMeeting }) {
   const { meeting, floor, offices } = live;
-  const [picked, pick] = useState("");
+  const [picked, setPicked] = useState("");
   if (floor === null || !meeting.details.paper || !offices.isOfficer) {
     return <Notice icon="lock">{text(meeting.details.paper ? "desk.officers-only" : "sheet.no-paper")}</Notice>;
   }
-  const inPhase = (...phases: VoteState["phase"][]) =>
+  const votesInPhase = (...phases: VoteState["phase"][]) =>
     floor.votes.flatMap(
       (vote) =>
         (phases.includes(vote.phase) && paperVoteOf(live, vote, (number) => meetingText("amendment.of", { number }))) ||
         [],
     );
-  const waiting = inPhase("PAPER");
+  const waiting = votesInPhase("PAPER");
   const shown = waiting.find(({ id }) => id === picked) ?? waiting[0];
   const isPostal = meeting.details.form === "POSTAL";
-  const byLetter = isPostal ? inPhase("ACTIVE", "PAPER").filter(({ rules }) => !rules.secret) : [];
+  const byLetter = isPostal ? votesInPhase("ACTIVE", "PAPER").filter(({ rules }) => !rules.secret) : [];
   const secretByPost = meeting.items.flatMap((item) => {
     const vote = floor.votes.findLast(({ itemId, phase }) => itemId === item.id && phase !== "CANCELED");
     return isPostal && item.voting?.rules?.secret && (vote?.phase === "ACTIVE" || vote?.phase === "CLOSED")
@@ -45,7 +45,7 @@ export default function Tellers({ live }: { live: LiveMeeting }) {
     <WithRegister live={live}>
       {(register) => (
         <>
-          {inPhase("TALLYING", "CLOSED", "HELD", "CANCELED").map((vote) => (
+          {votesInPhase("TALLYING", "CLOSED", "HELD", "CANCELED").map((vote) => (
             <LostInput key={vote.id} vote={vote} register={register} />
           ))}
           {byLetter.length > 0 && <PostalLetters live={live} register={register} votes={byLetter} />}
@@ -57,7 +57,7 @@ export default function Tellers({ live }: { live: LiveMeeting }) {
               name="vote"
               label={text("sheet.which")}
               value={shown?.id}
-              onChange={({ currentTarget }) => pick(currentTarget.value)}
+              onChange={({ currentTarget }) => setPicked(currentTarget.value)}
             >
               {waiting.map(({ id, label }) => (
                 <option key={id} value={id}>

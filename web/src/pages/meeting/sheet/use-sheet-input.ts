@@ -12,9 +12,9 @@ export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
  */
 export function useSheetInput(meetingId: string, { proposalId, version }: Sheet, onWritten: (sheet: Sheet) => void) {
   const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);
-  const [earlier, setEarlier] = useState<(SheetValues | null)[]>([]);
+  const [undoStack, setUndoStack] = useState<(SheetValues | null)[]>([]);
   const [begun, setBegun] = useState<Promise<Sheet | null> | null>(null);
-  const begin = () =>
+  const createEmptySheet = () =>
     api
       .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
         path: { id: meetingId, proposalId },
@@ -32,26 +32,26 @@ export function useSheetInput(meetingId: string, { proposalId, version }: Sheet,
         },
       );
   const change = (next: SheetValues | null) => {
-    setEarlier([...earlier, typed]);
+    setUndoStack([...undoStack, typed]);
     setTyped(next);
     if (version === 0 && begun === null) {
-      setBegun(begin());
+      setBegun(createEmptySheet());
     }
   };
   const undo = () => {
-    setTyped(earlier.at(-1) ?? null);
-    setEarlier(earlier.slice(0, -1));
+    setTyped(undoStack.at(-1) ?? null);
+    setUndoStack(undoStack.slice(0, -1));
   };
   return {
     typed,
     change,
-    undo: earlier.length > 0 ? undo : null,
+    undo: undoStack.length > 0 ? undo : null,
     /** The sheet version that the next write must send. */
     storedVersion: async () => Math.max(version, (await begun)?.version ?? 0),
     /** Clears the local input. Call it once the server has stored it, or the officer has abandoned it. */
     discard: () => {
       setTyped(null);
-      setEarlier([]);
+      setUndoStack([]);
       clear();
     },
   };

@@ -19,8 +19,8 @@ const text = messages<typeof import("../../../i18n/actions.en.json")>("actions")
 
 type State = Schemas["ProposalState"];
 /** In these states the server has a status for each action. */
-const DECIDED: readonly State[] = ["CHALLENGE", "QUEUED", "EXECUTED", "EXECUTED_WITH_ERRORS", "EXPIRED"];
-const OPEN: readonly State[] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "HELD", "DRAFT"];
+const EXECUTION_STATES: readonly State[] = ["CHALLENGE", "QUEUED", "EXECUTED", "EXECUTED_WITH_ERRORS", "EXPIRED"];
+const UNDECIDED_STATES: readonly State[] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "HELD", "DRAFT"];
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -35,7 +35,7 @@ export default function ActionsSection({ proposal, context, onChange }: Props) {
     return <ReservedSpace />;
   }
   return (
-    <Section title={text(OPEN.includes(state) ? "title.if" : "title")}>
+    <Section title={text(UNDECIDED_STATES.includes(state) ? "title.if" : "title")}>
       <div class="stack">
         <p>{introduction(proposal, context)}</p>
         {timelock?.predecessorId && (
@@ -43,7 +43,7 @@ export default function ActionsSection({ proposal, context, onChange }: Props) {
             {text("after")} <a href={`/p/${timelock.predecessorId}`}>{text("after.link")}</a>
           </p>
         )}
-        {DECIDED.includes(state) ? (
+        {EXECUTION_STATES.includes(state) ? (
           <ExecutionList proposal={proposal} context={context} onChange={onChange} />
         ) : (
           <ol class="cards">
@@ -60,7 +60,7 @@ export default function ActionsSection({ proposal, context, onChange }: Props) {
 }
 
 function introduction({ state, veto, timelock }: Schemas["Proposal"], { vetoRoles, zone }: ProposalContext): string {
-  if (OPEN.includes(state)) {
+  if (UNDECIDED_STATES.includes(state)) {
     return vetoRoles.length > 0
       ? text("intro.open", { roles: formatRoles(vetoRoles, "disjunction") })
       : text("intro.open.no-veto");

@@ -25,14 +25,14 @@ const rows = (...all: (Row | false | null | undefined)[]): Row[] => all.flatMap(
 export function countRows(statement: Statement): Row[] {
   const { result, rules } = statement;
   const none = noneOption(rules, result.scores.length);
-  const bar = (label: string, name: "approval" | "minimumApproval" | "veto") =>
+  const thresholdRow = (label: string, name: "approval" | "minimumApproval" | "veto") =>
     !result.sealed && result[name] && row(label, threshold(result[name], statement, !!result.election));
   return rows(
     row(text("totals"), result.sealed ? text("totals.sealed") : totals(statement)),
     none !== null && row(text("none"), nameOf(none, statement)),
-    bar(text.find(`majority.${result.approval?.base}`) ?? "", "approval"),
-    bar(text("minimum"), "minimumApproval"),
-    bar(text("veto"), "veto"),
+    thresholdRow(text.find(`majority.${result.approval?.base}`) ?? "", "approval"),
+    thresholdRow(text("minimum"), "minimumApproval"),
+    thresholdRow(text("veto"), "veto"),
     isAsked(result.quorum)
       ? row(text.find(`quorum.${result.quorum.base}`) ?? "", threshold(result.quorum, statement, false))
       : row(text("quorum"), text("quorum.none")),
@@ -43,7 +43,7 @@ export function countRows(statement: Statement): Row[] {
 /** The margin, and how much weight must be taken on trust from the platform, officers or contracts. */
 export function trustRows(statement: Statement): Row[] {
   const { margin, rules, scale, cast, platform, contracts, officers } = statement;
-  const keys = {
+  const signedByKeys = {
     ...cast,
     weight: cast.weight - (contracts?.weight ?? 0n),
     ballots: cast.ballots - (contracts?.ballots ?? 0),
@@ -53,7 +53,7 @@ export function trustRows(statement: Statement): Row[] {
     margin?.weight != null &&
       row(text("margin"), text("margin.weight", { weight: formatAmount(margin.weight, scale) })),
     margin?.members != null && row(text("margin.quorum"), text("margin.members", { members: margin.members })),
-    rules.token && row(text("wallets"), amount(keys, statement)),
+    rules.token && row(text("wallets"), amount(signedByKeys, statement)),
     contracts && contracts.weight > 0n && row(text("contracts"), compared(contracts, statement)),
     row(text("platform"), compared(platform, statement)),
     officers &&

@@ -55,8 +55,8 @@ export function quorumText(
   const number = formatWeight(needed, isOfPeople ? {} : scale);
   const unit = isOfPeople ? voterUnit : "votes";
   const count = isOfPeople ? Number(needed) : Number(needed) / 10 ** (scale.weightDecimals ?? 0);
-  const much = !isOfPeople && scale.weightUnit ? number : text(`fact.quorum.${unit}`, { count, number });
-  const quorumNeeded = withSide(quorum.base, quorum.comparison === "GT" ? rulesText("share.GT", { much }) : much);
+  const amountText = !isOfPeople && scale.weightUnit ? number : text(`fact.quorum.${unit}`, { count, number });
+  const quorumNeeded = withSide(quorum.base, quorum.comparison === "GT" ? rulesText("share.GT", { much: amountText }) : amountText);
   return counted ? text(counted.reached ? "fact.reached" : "fact.missed", { quorum: quorumNeeded }) : quorumNeeded;
 }
 

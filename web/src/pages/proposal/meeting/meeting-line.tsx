@@ -31,7 +31,7 @@ export default function MeetingLine({ proposal, part, viewer, hasCancelButton, o
   const { meetingId, itemId, amendmentId, kind, inNotice, heldAt, excluded } = part;
   const meeting = useGet("/api/v1/meetings/{id}", { path: { id: meetingId } }).data;
   const subject = meeting && subjectOf(meeting, amendmentId ?? itemId);
-  const repeat = subject && repeatOf(proposal.id, subject);
+  const repeatVote = subject && repeatOf(proposal.id, subject);
   // A vote that waits for paper ballots is TALLYING here.
   const mayCancel =
     (viewer.id === meeting?.officers.chairId || canManage(viewer.role)) &&
@@ -49,10 +49,10 @@ export default function MeetingLine({ proposal, part, viewer, hasCancelButton, o
         {!inNotice && <NotInNotice />}
         {heldAt && <Badge tone="accent">{text("afterwards")}</Badge>}
       </p>
-      {repeat && (
+      {repeatVote && (
         <p class="row">
           <strong>{officersText("repeated")}</strong>
-          <a href={`/p/${repeat.proposalId}`}>{officersText("repeated.open")}</a>
+          <a href={`/p/${repeatVote.proposalId}`}>{officersText("repeated.open")}</a>
         </p>
       )}
       {subject?.amendment && (

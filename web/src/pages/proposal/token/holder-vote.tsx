@@ -77,14 +77,14 @@ function WalletBallot({
     path: { id, address: address ?? "" },
   }).data;
   const signer = useSigner(proposal, !!session?.voter);
-  const known = newer(
+  const latestKnownBallot = newer(
     saved.find(({ voter }) => voter === address),
     session?.voter?.address === address ? session.ballot : null,
   );
   const [hasCast, setHasCast] = useState(false);
-  const isReplaced = useIsReplaced(proposal, address, hasCast ? null : known);
-  const ballot = isReplaced ? null : known;
-  const leave = () => {
+  const isReplaced = useIsReplaced(proposal, address, hasCast ? null : latestKnownBallot);
+  const ballot = isReplaced ? null : latestKnownBallot;
+  const disconnectWallet = () => {
     disconnect();
     setLastAddress(null);
   };
@@ -110,13 +110,13 @@ function WalletBallot({
         />
       )}
       {/* The weight loads late. Above the options, it would move them while the voter taps one. */}
-      {holder && hasVote(holder) && <HolderWeight proposal={proposal} holder={holder} hasVoted={known !== null} />}
+      {holder && hasVote(holder) && <HolderWeight proposal={proposal} holder={holder} hasVoted={latestKnownBallot !== null} />}
       <p class="row quiet small">
         {address ? (
           <>
             <span title={address}>{text("wallet", { address: shortAddress(address) })}</span>
             {!isInSafe && (
-              <button type="button" class="link" onClick={leave}>
+              <button type="button" class="link" onClick={disconnectWallet}>
                 {text("disconnect")}
               </button>
             )}

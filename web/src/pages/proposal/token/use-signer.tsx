@@ -25,10 +25,10 @@ export const hasVote = ({ weight }: Schemas["HolderStanding"]): boolean => weigh
 export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): BallotSigner {
   const { id, title, body, choices, withdrawn, rules, actions, startsAt } = proposal;
   // A choice is only option numbers, so it is resumed only if the proposal's content is unchanged.
-  const shown = JSON.stringify([id, title, body, choices, withdrawn, rules, actions, startsAt]);
+  const contentKey = JSON.stringify([id, title, body, choices, withdrawn, rules, actions, startsAt]);
   const chainId = Number(rules?.token?.chainId);
   const [accountAtMount] = useState(account.value?.id);
-  const resumed = interrupted?.shown === shown && interrupted.voterId === accountAtMount ? interrupted.choice : null;
+  const resumed = interrupted?.shown === contentKey && interrupted.voterId === accountAtMount ? interrupted.choice : null;
   const storedRevision = (address: string) =>
     signedBallots(id).find(({ voter }) => voter === address)?.receipt.revision ?? 0;
   return {
@@ -61,7 +61,7 @@ export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): B
         return null;
       }
       if (rules?.secret && account.value?.id !== voterId) {
-        interrupted = { shown, voterId, choice };
+        interrupted = { shown: contentKey, voterId, choice };
         await signInWithWallet(wallet, chainId).catch((failure) => {
           interrupted = null;
           throw failure;

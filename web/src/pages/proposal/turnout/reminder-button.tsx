@@ -9,7 +9,7 @@ import { messages } from "../../../i18n/messages";
 const text = messages<typeof import("../../../i18n/turnout.en.json")>("turnout");
 
 /** Tolerance for a device clock that is behind the server's. */
-const CLOCK_SKEW = 120_000;
+const CLOCK_SKEW_MS = 120_000;
 
 interface Props {
   id: string;
@@ -20,7 +20,7 @@ interface Props {
 export function ReminderButton({ id, turnout: { remindedAt, remindableAt }, onChange }: Props) {
   const now = useNow(remindableAt ?? remindedAt ?? "1970-01-01T00:00:00Z");
   const isPossible = remindableAt !== null;
-  const mustWait = isPossible && remindedAt !== null && Date.parse(remindableAt) > now.getTime() + CLOCK_SKEW;
+  const mustWait = isPossible && remindedAt !== null && Date.parse(remindableAt) > now.getTime() + CLOCK_SKEW_MS;
   const remind = async () => {
     try {
       await api.post("/api/v1/proposals/{id}/turnout/reminders", { path: { id } });

@@ -18,9 +18,9 @@ import { ballotSpecOf, isSealed } from "./ballot-spec";
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const resultText = messages<typeof import("../../../i18n/result.en.json")>("result");
 /** Announce changes at most this often. */
-const ANNOUNCE_INTERVAL = 30_000;
+const ANNOUNCE_INTERVAL_MS = 30_000;
 /** A tally older than this is shown with its age. */
-const STALE_AFTER = 120_000;
+const STALE_AFTER_MS = 120_000;
 
 interface Props {
   proposal: Schemas["Proposal"];
@@ -39,17 +39,17 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
   const model = { ...modelOfTally(tally, system, rules, proposal), withdrawn: proposal.withdrawn };
   const short = withShortAmounts(model);
   // Lists only thresholds that need attention. A yes/no vote's chart already shows the majority.
-  const open = model.thresholds.filter(
+  const thresholdsToShow = model.thresholds.filter(
     (one) => !(system === "basic" && one.name === "approval") && (!one.holds || !describeThreshold(one).isGood),
   );
-  const isStale = problem !== null || Date.now() - Date.parse(tally.asOf) > STALE_AFTER;
+  const isStale = problem !== null || Date.now() - Date.parse(tally.asOf) > STALE_AFTER_MS;
   return (
     <>
       {tally.ballots > 0 && (
         <Section title={text("standing")}>
           <div class="card stack">
             <ScoreChart model={isExact ? model : short} />
-            <ThresholdList thresholds={open} rules={rules} />
+            <ThresholdList thresholds={thresholdsToShow} rules={rules} />
             <p class="quiet small">
               {text("standing.ballots", { count: tally.ballots })}
               {model.cast !== BigInt(tally.ballots) * unitWeight(proposal) && (
@@ -91,7 +91,7 @@ function TallyAnnouncer({ tally }: { tally: Schemas["TallyView"] | null }) {
         announce(leader ? `${count}. ${text("standing.leads", { name: choiceName(leader) })}` : count);
       }
     };
-    const timer = setTimeout(speak, Math.max(0, last.current.at + ANNOUNCE_INTERVAL - Date.now()));
+    const timer = setTimeout(speak, Math.max(0, last.current.at + ANNOUNCE_INTERVAL_MS - Date.now()));
     return () => clearTimeout(timer);
   }, [tally]);
   return (

@@ -25,7 +25,7 @@ import { WhoVotedHow } from "./voters/who-voted-how";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** How often to ask for the result. Counting takes a few seconds. */
-const POLL_INTERVAL = 4000;
+const POLL_INTERVAL_MS = 4000;
 
 const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], <Skeleton />);
 const VoterList = lazy(() => import("./voters/voter-list"), [], <Skeleton />);
@@ -117,11 +117,11 @@ function LoadedBallot({ proposal }: { proposal: Schemas["Proposal"] }) {
 
 /** Whether there is no result yet; null until that is known. voting-service knows it before the proposal does. */
 function useIsCounting({ id, state }: Schemas["Proposal"]): boolean | null {
-  const isOpen = (now: string | undefined) => now === "ACTIVE" || now === "TALLYING" || now === "HELD";
-  const { data, problem, reload } = useGet(isOpen(state) ? "/api/v1/vote-summaries" : null, { query: { id: [id] } });
-  const isCounting = data ? isOpen(data.items[0]?.state) : isOpen(state) && problem === null ? null : false;
+  const lacksResult = (now: string | undefined) => now === "ACTIVE" || now === "TALLYING" || now === "HELD";
+  const { data, problem, reload } = useGet(lacksResult(state) ? "/api/v1/vote-summaries" : null, { query: { id: [id] } });
+  const isCounting = data ? lacksResult(data.items[0]?.state) : lacksResult(state) && problem === null ? null : false;
   useEffect(() => {
-    const timer = isCounting ? setInterval(reload, POLL_INTERVAL) : undefined;
+    const timer = isCounting ? setInterval(reload, POLL_INTERVAL_MS) : undefined;
     return () => clearInterval(timer);
   }, [isCounting, reload]);
   return isCounting;

@@ -32,9 +32,9 @@ export function EditMemberButton({ member, slug, scale, assignable, onChanged }:
   const details = { idOrSlug: slug, personId: userId };
   const save = async (values: FormValues) => {
     const nextWeight = scale ? requireWeight("weight", values["weight"] ?? "", scale) : weight;
-    const isGivenUp = account.value?.id === userId && values["role"] !== role;
+    const changesOwnRole = account.value?.id === userId && values["role"] !== role;
     const ask = { title: text("give-up.title"), body: <p>{text("give-up.what")}</p>, action: text("give-up") };
-    if (isGivenUp && !(await confirm({ ...ask, isDangerous: true }))) {
+    if (changesOwnRole && !(await confirm({ ...ask, isDangerous: true }))) {
       return;
     }
     const path = { idOrSlug: slug, userId };

@@ -8,7 +8,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/manage-comments.en.json")>("manage-comments");
 const DAYS = [1, 7, 30];
-const DAY = 86_400;
+const DAY_SECONDS = 86_400;
 
 interface Props {
   spaceId: string;
@@ -19,7 +19,7 @@ interface Props {
 /** A button and dialog that mute a member for some days, so that they cannot comment. */
 export function MuteButton({ spaceId, userId, name }: Props) {
   const mute = async ({ days, reason = "" }: FormValues) => {
-    const until = new Date(Date.now() + Number(days) * DAY * 1000).toISOString();
+    const until = new Date(Date.now() + Number(days) * DAY_SECONDS * 1000).toISOString();
     const request = { path: { userId }, query: { spaceId }, body: { until, reason } };
     await api.put("/api/v1/proposals/muted-members/{userId}", request);
     toast(text("mute.done", { name }));
@@ -39,7 +39,7 @@ export function MuteButton({ spaceId, userId, name }: Props) {
         name="days"
         label={text("mute.days")}
         value={["7"]}
-        options={DAYS.map((days) => ({ value: String(days), label: formatDuration(days * DAY) }))}
+        options={DAYS.map((days) => ({ value: String(days), label: formatDuration(days * DAY_SECONDS) }))}
       />
       <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={5000} />
     </FormButton>

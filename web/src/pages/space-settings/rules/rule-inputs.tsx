@@ -6,8 +6,8 @@ import { ROLES, type Role } from "../../../rules/roles";
 
 const text = messages<typeof import("../../../i18n/manage-rules.en.json")>("manage-rules");
 
-const DAY = 86_400;
-const COMMON_DURATIONS = [1, 2, 3, 5, 7, 14, 21, 30].map((days) => days * DAY);
+const DAY_SECONDS = 86_400;
+const COMMON_DURATIONS = [1, 2, 3, 5, 7, 14, 21, 30].map((days) => days * DAY_SECONDS);
 
 interface RuleProps {
   name: string;

@@ -48,11 +48,11 @@ export function RulesForm({ space, settings, onSave }: Props) {
       setChosen(toSettings(values, settings));
     }
   };
-  const save = async (_: unknown, all: FormData) => {
-    for (const [name] of weightsIn(all)) {
-      all.set(name, requireWeight(name, String(all.get(name)), space));
+  const save = async (_: unknown, formData: FormData) => {
+    for (const [name] of weightsIn(formData)) {
+      formData.set(name, requireWeight(name, String(formData.get(name)), space));
     }
-    const next = toSettings(all, settings);
+    const next = toSettings(formData, settings);
     const ask = { title: text("lock.title"), body: <p>{text("lock.what")}</p>, action: text("lock") };
     if (!next.onlyByProposal || (await confirm({ ...ask, isDangerous: true }))) {
       await onSave(next).catch((problem) => Promise.reject(atTokenField(problem, next)));

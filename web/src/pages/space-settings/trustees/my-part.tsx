@@ -34,11 +34,11 @@ export default function MyPart({ space, group, userId, reload }: Props) {
   const seat = `${id}/${userId}`;
   const [code, setCode] = useCode(place, seat, `${space.id}/${userId}`, userId);
   const [problem, setProblem] = useState<Error | null>(null);
-  const isDue = round !== null && trustees[index - 1]?.hasSent === false;
+  const mustSendMessage = round !== null && trustees[index - 1]?.hasSent === false;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each round, and again when the problem is dismissed
   useEffect(() => {
-    if (round !== null && isDue && code !== undefined && problem === null) {
+    if (round !== null && mustSendMessage && code !== undefined && problem === null) {
       const send = async () => {
         const message = await messageOf(round, await TrusteeKeys.of(code), place);
         await api.put("/api/v1/spaces/{spaceId}/trustees/{groupId}/message", {
@@ -48,7 +48,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
       };
       send().catch(setProblem).finally(reload);
     }
-  }, [round, isDue, code, problem]);
+  }, [round, mustSendMessage, code, problem]);
 
   const acceptSheet = async (sheet: Sheet) => {
     keepSheet(sheet, userId);
@@ -61,7 +61,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
       onSheet={acceptSheet}
     />
   );
-  if (problem !== null && isDue) {
+  if (problem !== null && mustSendMessage) {
     return problem instanceof InvalidProofError ? (
       <Notice tone="danger">{text("broken")}</Notice>
     ) : (
@@ -75,7 +75,7 @@ export default function MyPart({ space, group, userId, reload }: Props) {
       <FinishedKey spaceName={space.name} code={code} shownAs={place} />
     );
   }
-  if (isDue && code === undefined) {
+  if (mustSendMessage && code === undefined) {
     return round === "CERTIFICATE" ? (
       <RecoverySheet spaceName={space.name} seat={seat} onSheet={acceptSheet} />
     ) : (

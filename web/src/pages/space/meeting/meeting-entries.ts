@@ -11,7 +11,7 @@ export interface MeetingEntry extends Position {
 }
 
 /** The server treats a meeting as running for this long after its planned end. */
-const OVERRUN = 86_400_000;
+const OVERRUN_MS = 86_400_000;
 
 /** A meeting is one entry, however many votes it has. Past meetings are found through their votes. */
 export function meetingEntries(
@@ -21,7 +21,7 @@ export function meetingEntries(
 ) {
   const entries = new Map(
     meetings
-      .filter(({ state, rehearsal, endsAt }) => state === "NOTICED" && !rehearsal && Date.parse(endsAt) + OVERRUN > now)
+      .filter(({ state, rehearsal, endsAt }) => state === "NOTICED" && !rehearsal && Date.parse(endsAt) + OVERRUN_MS > now)
       .map((meeting) => [meeting.id, plannedEntry(meeting, now)]),
   );
   for (const vote of votes) {

@@ -75,7 +75,7 @@ function FoundToken({ chainId, contract, totalSupply, decimals, weightDecimals, 
         /s/{slug}
       </a>
     ));
-  const thousandth = String(BigInt(totalSupply) / 10n ** BigInt(decimals - weightDecimals + 3) || 1n);
+  const thousandthOfSupply = String(BigInt(totalSupply) / 10n ** BigInt(decimals - weightDecimals + 3) || 1n);
   return (
     <>
       <TokenCard chainId={chainId} contract={contract} />
@@ -90,7 +90,7 @@ function FoundToken({ chainId, contract, totalSupply, decimals, weightDecimals, 
       <WeightField
         name="token.proposalThreshold"
         label={text("threshold")}
-        weight={thousandth.slice(0, 1).padEnd(thousandth.length, "0")}
+        weight={thousandthOfSupply.slice(0, 1).padEnd(thousandthOfSupply.length, "0")}
         scale={{ weightDecimals, weightUnit: symbol }}
       />
     </>

@@ -29,7 +29,7 @@ interface Props {
 
 /** Lists an archive's eligible voters, and lets the user compare them with a member list or check a receipt. */
 export default function ArchivedPeople({ source, isAnchored, loadNames, onCompared }: Props) {
-  const [chosen, choose] = useState<Names | null>(null);
+  const [namesFromFile, setNamesFromFile] = useState<Names | null>(null);
   const people = useLoaded(async () => {
     const rolls = await readRolls(source);
     const namesPerVote: Names[] = [];
@@ -38,7 +38,7 @@ export default function ArchivedPeople({ source, isAnchored, loadNames, onCompar
     }
     return { rolls, names: new Map(namesPerVote.flatMap((names) => [...names])) };
   }, source);
-  const names = chosen ?? people.data?.names ?? new Map();
+  const names = namesFromFile ?? people.data?.names ?? new Map();
   return (
     <>
       <Await of={people} fallback={<Skeleton />}>
@@ -49,7 +49,7 @@ export default function ArchivedPeople({ source, isAnchored, loadNames, onCompar
                 <div class="stack">
                   <p>{text("voters.word")}</p>
                   {!loadNames && (
-                    <FileField label={text("names")} hint={text("names.hint")} read={readNames} onRead={choose} />
+                    <FileField label={text("names")} hint={text("names.hint")} read={readNames} onRead={setNamesFromFile} />
                   )}
                   <VoterList rolls={rolls} names={names} />
                   <p class="row" data-no-report>

@@ -11,7 +11,7 @@ import { formatWeight } from "../../../i18n/weights";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 
-const PAGE = 25;
+const PAGE_SIZE = 25;
 
 /** Formats a decimal amount from `audit/register` for the user's locale. */
 export function showAmount(amount: string, { weightUnit }: Roll): string {
@@ -38,7 +38,7 @@ export function VoterName({ voter, names }: { voter: Voter; names: Names }) {
 export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Names }) {
   const [rollIndex, setRollIndex] = useState(0);
   const [search, setSearch] = useState("");
-  const [shown, setShown] = useState(PAGE);
+  const [shown, setShown] = useState(PAGE_SIZE);
   const roll = rolls[rollIndex] as Roll;
   const sorted = useMemo(() => {
     const { compare } = new Intl.Collator(language());
@@ -67,7 +67,7 @@ export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Nam
             count > 0 && <span key={status}>{`${text(`status.${status}`)}: ${formatNumber(count)}`}</span>,
         )}
       </p>
-      {sorted.length > PAGE && <SearchField label={text("voters.search")} value={search} onSearch={setSearch} />}
+      {sorted.length > PAGE_SIZE && <SearchField label={text("voters.search")} value={search} onSearch={setSearch} />}
       <PeopleTable columns={[text("weight"), text("status")]}>
         {found.slice(0, shown).map(({ voter }) => (
           <PersonRow

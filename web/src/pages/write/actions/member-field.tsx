@@ -5,14 +5,14 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-const DEBOUNCE = 300;
+const DEBOUNCE_MS = 300;
 
 /** Searches a member by name, and submits their id as `userId`. */
 export function MemberField({ spaceId }: { spaceId: string }) {
   const [typed, setTyped] = useState("");
   const [search, setSearch] = useState("");
   useEffect(() => {
-    const timer = setTimeout(() => setSearch(typed.trim()), DEBOUNCE);
+    const timer = setTimeout(() => setSearch(typed.trim()), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [typed]);
   const { data } = useGet(search === "" ? null : "/api/v1/spaces/{idOrSlug}/members", {

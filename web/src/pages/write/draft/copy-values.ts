@@ -27,7 +27,7 @@ export function copyValues(
   const defaults = withDefaultRules(source.system as System, effectiveRules(null, settings));
   // Always copy `approval` and `ties` for an election, or the form would apply its own defaults.
   const usual = values.system === "election" ? { ...defaults, approval: null, ties: null } : defaults;
-  const renewed = [
+  const rulesNotCopied = [
     "edition",
     ...(source.rules?.token ? ["token", "delegation"] : []),
     ...(isCorrection ? [] : ["inviteesEligible"]),
@@ -35,7 +35,7 @@ export function copyValues(
   // Published rules are complete, but a draft holds only those that differ from the space's defaults.
   const own = Object.entries(values.rules).filter(
     ([name, rule]) =>
-      !renewed.includes(name) && canonicalJson(rule) !== canonicalJson(Reflect.get(usual, name) ?? null),
+      !rulesNotCopied.includes(name) && canonicalJson(rule) !== canonicalJson(Reflect.get(usual, name) ?? null),
   );
   // Published rules omit options that are off. Set those to false, or the form would suggest them again.
   const rules = {

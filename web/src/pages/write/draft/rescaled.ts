@@ -8,7 +8,7 @@ export function rescaled<T>(value: T, from: WeightScale, to: WeightScale): T {
       return one;
     }
     // Rounds so that the rule keeps its meaning: "at least 2.5" becomes 3, and "more than 2.5" becomes 2.
-    const up = this.comparison === "GE" || name === "threshold" ? unitWeight(from) - 1n : 0n;
-    return String((BigInt(one) * unitWeight(to) + up) / unitWeight(from));
+    const roundUpBy = this.comparison === "GE" || name === "threshold" ? unitWeight(from) - 1n : 0n;
+    return String((BigInt(one) * unitWeight(to) + roundUpBy) / unitWeight(from));
   });
 }

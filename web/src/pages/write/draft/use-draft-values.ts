@@ -9,7 +9,7 @@ import type { DraftValues } from "./draft-values";
 import { contentOf, validateDraft } from "./draft-values";
 
 /** The interval is long, because each save on the server creates a version. */
-const AUTOSAVE_INTERVAL = 60_000;
+const AUTOSAVE_INTERVAL_MS = 60_000;
 
 /** `name` is the key under which the device stores the input until the draft has an id. */
 export function useDraftValues(
@@ -55,7 +55,7 @@ export function useDraftValues(
         save().catch(() => {});
       }
     };
-    const timer = setInterval(autosave, AUTOSAVE_INTERVAL);
+    const timer = setInterval(autosave, AUTOSAVE_INTERVAL_MS);
     document.addEventListener("visibilitychange", autosave);
     return () => {
       clearInterval(timer);

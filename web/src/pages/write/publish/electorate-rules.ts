@@ -15,19 +15,19 @@ export interface ElectorateRules {
  * still change, so the rules for secrecy are cautious.
  */
 export function proposeRules(
-  set: Rules,
+  chosen: Rules,
   size: Schemas["ElectorateSize"] | null,
   startsLater = false,
 ): { rules: ElectorateRules; voters: number } {
   const invitees = size?.inviteesWithWeight ?? 0;
-  const inviteesEligible = !set.token && (set.inviteesEligible ?? invitees > 0);
+  const inviteesEligible = !chosen.token && (chosen.inviteesEligible ?? invitees > 0);
   const voters = (size?.voters ?? LEAST_BALLOTS) + (inviteesEligible ? invitees : 0);
-  const expected = (startsLater || set.token) && voters <= 1 ? LEAST_BALLOTS : voters;
-  const leastBallots = set.leastBallots ?? String(Math.max(1, Math.min(LEAST_BALLOTS, expected)));
+  const expected = (startsLater || chosen.token) && voters <= 1 ? LEAST_BALLOTS : voters;
+  const leastBallots = chosen.leastBallots ?? String(Math.max(1, Math.min(LEAST_BALLOTS, expected)));
   // Never for token votes, because a holder can split a balance among any number of wallets.
   const oneMemberOneVote =
-    !set.token && (set.oneMemberOneVote ?? (!!set.secret && (startsLater || size?.weightsDiffer === true)));
-  return { voters, rules: { inviteesEligible, oneMemberOneVote, ...(set.secret && { leastBallots }) } };
+    !chosen.token && (chosen.oneMemberOneVote ?? (!!chosen.secret && (startsLater || size?.weightsDiffer === true)));
+  return { voters, rules: { inviteesEligible, oneMemberOneVote, ...(chosen.secret && { leastBallots }) } };
 }
 
 /** Whether the totals of a secret vote can give ballots away, and one vote for each member would prevent it. */

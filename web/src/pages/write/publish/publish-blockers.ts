@@ -11,7 +11,7 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 /** Proposals in these states count towards `openPerAuthor`. */
 const UNDECIDED: readonly Schemas["ProposalState"][] = ["SIGNING", "PENDING", "ACTIVE", "TALLYING", "HELD"];
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 /** Checks the rules before sending. Returns a message, or null if nothing blocks. */
 export function publishBlocker(
@@ -34,7 +34,7 @@ export function publishBlocker(
   if (openPerAuthor != null && mine.filter(({ state }) => UNDECIDED.includes(state)).length >= openPerAuthor) {
     return text("not.open", { count: openPerAuthor });
   }
-  const today = mine.filter(({ publishedAt }) => publishedAt && now.getTime() - Date.parse(publishedAt) < DAY);
+  const today = mine.filter(({ publishedAt }) => publishedAt && now.getTime() - Date.parse(publishedAt) < DAY_MS);
   return perAuthorPerDay != null && today.length >= perAuthorPerDay
     ? text("not.today", { count: perAuthorPerDay })
     : null;

@@ -4,15 +4,15 @@ import { readDraft, removeDraft, writeDraft } from "../../../components/form/dra
 
 /** One day, in seconds. */
 export const DAY = 86_400;
-const HOUR = 3_600_000;
+const HOUR_MS = 3_600_000;
 /** For spaces that set no duration. */
-const DEFAULT_DURATION = 7 * DAY;
+const DEFAULT_DURATION_SECONDS = 7 * DAY;
 
 type Settings = Schemas["SpaceSettings"];
 type Window = Pick<Schemas["Proposal"], "id" | "startsAt" | "endsAt">;
 
 export function defaultDuration(settings: Settings): number {
-  return settings.voting?.durationSeconds ?? DEFAULT_DURATION;
+  return settings.voting?.durationSeconds ?? DEFAULT_DURATION_SECONDS;
 }
 
 /** The space's default and some common durations, in seconds. */
@@ -23,7 +23,7 @@ export function durationOptions(settings: Settings): number[] {
 /** The end of a vote that begins at `start`. From one day up, it is rounded up to a memorable full hour. */
 export function endAfter(seconds: number, start: Date): Date {
   const end = start.getTime() + seconds * 1000;
-  return new Date(seconds < DAY ? end : Math.ceil(end / HOUR) * HOUR);
+  return new Date(seconds < DAY ? end : Math.ceil(end / HOUR_MS) * HOUR_MS);
 }
 
 const draftKey = (id: string) => `write/${id}/length`;

@@ -20,7 +20,7 @@ export const INNER = "inner";
 export function withMarks(lines: readonly Line[]): MarkedLine[] {
   const all = lines.flatMap(({ text }, at) => marksOf(text).map((mark) => ({ ...mark, at })));
   const marked = lines.map((line): MarkedLine => ({ ...line, mark: null, level: "" }));
-  const free = (...forms: Mark["form"][]) => all.filter(({ at, form }) => forms.includes(form) && !marked[at]?.mark);
+  const undecided = (...forms: Mark["form"][]) => all.filter(({ at, form }) => forms.includes(form) && !marked[at]?.mark);
   const accept = (marks: readonly Candidate[], levelOf: (mark: Mark, line: Line) => string) => {
     for (const mark of marks) {
       const line = lines[mark.at] as Line;
@@ -28,23 +28,23 @@ export function withMarks(lines: readonly Line[]): MarkedLine[] {
     }
   };
   // A single Markdown heading is the document's title, not a bullet.
-  const hasOneHeading = free("bullet").filter(({ style }) => style === "#").length === 1;
+  const hasOneHeading = undecided("bullet").filter(({ style }) => style === "#").length === 1;
   accept(
-    free("bullet").filter(({ style }) => style !== "#" || !hasOneHeading),
+    undecided("bullet").filter(({ style }) => style !== "#" || !hasOneHeading),
     ({ style }, { indent }) => `bullet ${style}${indent}`,
   );
-  accept(free("label"), () => NUMBERED);
-  accept(letters(free("letter"), lines), ({ style }) => style);
-  const digits = digitsAmong(free("digit"), free("bare"), lines.length);
+  accept(undecided("label"), () => NUMBERED);
+  accept(letters(undecided("letter"), lines), ({ style }) => style);
+  const digits = digitsAmong(undecided("digit"), undecided("bare"), lines.length);
   if (!digits.some(({ count }) => count === 2) && !marked.some(({ level }) => level === NUMBERED)) {
-    accept(repeatedWords(free("word"), lines.length), () => NUMBERED);
-    accept(ordinals(free("ordinal"), lines.length), () => NUMBERED);
+    accept(repeatedWords(undecided("word"), lines.length), () => NUMBERED);
+    accept(ordinals(undecided("ordinal"), lines.length), () => NUMBERED);
   }
   const { outer, inner } = splitCounts(digits, marked);
   accept(outer, () => NUMBERED);
   accept(inner, () => INNER);
-  accept(dotted(free("dotted"), marked), ({ number }) => `dotted ${number.split(".").length}`);
-  const times = free("time");
+  accept(dotted(undecided("dotted"), marked), ({ number }) => `dotted ${number.split(".").length}`);
+  const times = undecided("time");
   accept(times.length > 1 && times.length > marked.filter(({ mark }) => mark).length ? times : [], () => "time");
   return withoutSecondNumbers(marked);
 }
@@ -73,11 +73,11 @@ function digitsAmong(pointed: readonly Candidate[], bare: readonly Candidate[], 
   const onlyBare = bare.filter(({ at }) => !pointed.some((one) => one.at === at));
   const isBare = has(onlyBare, 1) && has(onlyBare, 2) && onlyBare.length > pointed.length;
   const marks = [...pointed, ...(isBare ? onlyBare : [])].sort((a, b) => a.at - b.at);
-  const counts =
+  const formsSequence =
     marks.length > 1
       ? has(marks, 1) || (marks.length * 2 > lines && marks.some(({ count }) => has(marks, count + 1)))
       : has(marks, 1) && (marks[0]?.at === 0 || lines === 2);
-  return marks.filter(({ isCertain }) => counts || isCertain);
+  return marks.filter(({ isCertain }) => formsSequence || isCertain);
 }
 
 /** Finds marks that repeat a word before numbers counting from 1: "Résolution n° 1", "Résolution n° 2". */

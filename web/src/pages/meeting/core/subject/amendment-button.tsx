@@ -34,14 +34,14 @@ export function AmendmentButton({
   children,
 }: Props) {
   const keyOf = useIdempotencyKey();
-  const current = { baseHash: item.text.hash, ...(amendment && { replacesHash: amendment.text.hash }) };
+  const currentHashes = { baseHash: item.text.hash, ...(amendment && { replacesHash: amendment.text.hash }) };
   /** The hashes of the texts when the form opened. Null after the server has reported newer texts. */
-  const seen = useRef<typeof current | null>(null);
+  const hashesAtOpening = useRef<typeof currentHashes | null>(null);
   const { id } = live.meeting;
   const send = async ({ title = "", body = "", choices, moverId }: FormValues) => {
     const options = choices?.split("\n").flatMap((line) => line.trim() || []);
-    const wording = { ...(seen.current ?? current), title, body, ...(options && { choices: options }) };
-    const moved = { ...wording, itemId: item.id, ...(moverId && { moverId }) };
+    const wording = { ...(hashesAtOpening.current ?? currentHashes), title, body, ...(options && { choices: options }) };
+    const newAmendment = { ...wording, itemId: item.id, ...(moverId && { moverId }) };
     try {
       const { data } = await (amendment
         ? api.put("/api/v1/meetings/{id}/amendments/{amendmentId}", {
@@ -50,14 +50,14 @@ export function AmendmentButton({
           })
         : api.post("/api/v1/meetings/{id}/amendments", {
             path: { id },
-            body: moved,
-            key: keyOf([moved, withdrawals(item)]),
+            body: newAmendment,
+            key: keyOf([newAmendment, withdrawals(item)]),
           }));
       live.apply(data);
       toast(text("amend.done"));
     } catch (cause) {
       if ((cause as Problem).code === "text-changed") {
-        seen.current = null;
+        hashesAtOpening.current = null;
         live.reload();
       }
       throw cause;
@@ -76,7 +76,7 @@ export function AmendmentButton({
         item={item}
         start={start}
         onOpen={() => {
-          seen.current = current;
+          hashesAtOpening.current = currentHashes;
         }}
       />
       {children}

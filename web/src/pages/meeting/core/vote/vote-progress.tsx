@@ -6,7 +6,7 @@ import type { FloorVote } from "../types";
 const text = messages<typeof import("../../../../i18n/meeting.en.json")>("meeting");
 
 /** A vote ends automatically after two hours. Its countdown appears only this many seconds before. */
-const COUNTDOWN = 120;
+const COUNTDOWN_SECONDS = 120;
 
 /** The turnout and countdown of an open vote, or what an ended one waits for. Never its tally. */
 export function VoteProgress({ vote }: { vote: FloorVote }) {
@@ -32,7 +32,7 @@ export function VoteProgress({ vote }: { vote: FloorVote }) {
 
 function Countdown({ vote }: { vote: FloorVote }) {
   const seconds = useSecondsLeft(vote.endsAt);
-  return vote.closing || seconds <= COUNTDOWN ? (
+  return vote.closing || seconds <= COUNTDOWN_SECONDS ? (
     <>
       <span class="hidden" role="alert">
         {text("closing")}

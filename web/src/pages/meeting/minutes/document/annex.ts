@@ -65,8 +65,8 @@ function rules(votes: readonly CountedVote[]): string[] {
   const own = votes.map(({ decided }) => rulesOf(decided));
   const groups = new Map<string, string[]>();
   for (const rule of new Set(own.flat())) {
-    const having = votes.filter((_, i) => own[i]?.includes(rule));
-    const scope = having.length === votes.length ? text("rules.all") : scopeOf(having, votes);
+    const votesWithRule = votes.filter((_, i) => own[i]?.includes(rule));
+    const scope = votesWithRule.length === votes.length ? text("rules.all") : scopeOf(votesWithRule, votes);
     groups.set(scope, [...(groups.get(scope) ?? []), rule]);
   }
   const lines = [...groups].sort(

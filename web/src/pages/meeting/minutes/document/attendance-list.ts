@@ -49,11 +49,11 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
   const periods = periodsOf(journal);
   const isPostal = meeting.details.form === "POSTAL";
   const opened = Date.parse(openingOf(records));
-  const during = describer(records);
+  const during = periodFormatter(records);
   const excluded = new Set(record.votes.flatMap((vote) => vote.excluded));
   const staysOf = (id: string) =>
     (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" && stopOf(one) > opened);
-  const hasCome = (proxy: Period, holder = proxy.from.holderId ?? "") =>
+  const holderAttended = (proxy: Period, holder = proxy.from.holderId ?? "") =>
     isPostal
       ? weights.has(holder)
       : staysOf(holder).some((stay) => startOf(stay) < stopOf(proxy) && startOf(proxy) < stopOf(stay));
@@ -61,7 +61,7 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
     const own = (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" || stopOf(one) > opened);
     const words = own.map((one) => {
       const { holderId } = one.from;
-      const how = holderId ? text(hasCome(one) ? "by" : "by.absent", { name: nameOf(holderId) }) : text("present");
+      const how = holderId ? text(holderAttended(one) ? "by" : "by.absent", { name: nameOf(holderId) }) : text("present");
       return sentences(how, during(one));
     });
     if (own.length === 0) {
@@ -73,7 +73,7 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
     const standing =
       staysOf(id).length > 0
         ? "present"
-        : own.some((one) => one.from.holderId && hasCome(one))
+        : own.some((one) => one.from.holderId && holderAttended(one))
           ? "represented"
           : "absent";
     return [{ id, how: words.join("; "), standing }];
@@ -81,7 +81,7 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
 }
 
 /** Returns a formatter for a period's times. It omits them if the period covers the whole meeting. */
-function describer(records: MeetingRecords): (period: Period) => string {
+function periodFormatter(records: MeetingRecords): (period: Period) => string {
   const clock = clockOf(records);
   const opened = Date.parse(openingOf(records));
   const closed = Date.parse(endOf(records.meeting) ?? "") || Number.POSITIVE_INFINITY;
@@ -98,29 +98,29 @@ function describer(records: MeetingRecords): (period: Period) => string {
 
 /** The attendance totals. The member count and total weight are known only from votes without exclusions. */
 function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null, records: MeetingRecords): string {
-  const there = people.filter(({ standing }) => standing === "present" || standing === "represented");
-  const represented = there.filter(({ standing }) => standing === "represented").length;
+  const attending = people.filter(({ standing }) => standing === "present" || standing === "represented");
+  const represented = attending.filter(({ standing }) => standing === "represented").length;
   const whole = countedVotes(records)
     .filter(({ vote }) => vote.excluded.length === 0)
     .map(({ decided: { proposal, result } }) => ({ ...result.result.eligible, proposal }));
   const members = BigInt(whole.at(-1)?.voters ?? 0);
   const weighted = whole.findLast(({ proposal }) => !proposal.rules?.oneMemberOneVote);
-  const all = weighted && unitWeight(weighted.proposal) === unitWeight(records.record) ? BigInt(weighted.weight) : 0n;
-  const weight = there.reduce((sum, { id }) => sum + (weights?.get(id) ?? 0n), 0n);
+  const totalWeight = weighted && unitWeight(weighted.proposal) === unitWeight(records.record) ? BigInt(weighted.weight) : 0n;
+  const weight = attending.reduce((sum, { id }) => sum + (weights?.get(id) ?? 0n), 0n);
   const outOf = (part: bigint, of: bigint, format: (amount: bigint) => string) =>
     of > 0n && part <= of ? text("of", { number: format(part), all: format(of) }) : format(part);
   return sentences(
     text(records.meeting.details.form === "POSTAL" ? "totals.postal" : "totals", {
-      present: there.length - represented,
+      present: attending.length - represented,
       represented,
-      together: outOf(BigInt(there.length), members, formatNumber),
+      together: outOf(BigInt(attending.length), members, formatNumber),
     }),
     weights &&
-      there.every(({ id }) => weights.has(id)) &&
+      attending.every(({ id }) => weights.has(id)) &&
       text("named", {
         name: shared("weight"),
         value: withUnit(
-          outOf(weight, all, (amount) => formatAmount(amount, records.record)),
+          outOf(weight, totalWeight, (amount) => formatAmount(amount, records.record)),
           records.record,
         ),
       }),

@@ -21,12 +21,12 @@ export function changesOf(
   after: Item["text"],
   { diffTexts }: Pick<MinutesContext, "diffTexts">,
 ): string[] {
-  const gone = before.choices.filter((one) => !after.choices.includes(one));
-  const come = after.choices.filter((one) => !before.choices.includes(one));
+  const removedChoices = before.choices.filter((one) => !after.choices.includes(one));
+  const addedChoices = after.choices.filter((one) => !before.choices.includes(one));
   const words = [
     ...changedPassages(diffTexts(before.body, after.body)),
-    ...gone.map((one): Change => [one, ""]),
-    ...come.map((one): Change => ["", one]),
+    ...removedChoices.map((one): Change => [one, ""]),
+    ...addedChoices.map((one): Change => ["", one]),
   ].flatMap(describe);
   const all = before.title === after.title ? words : [text("change.title", { title: after.title }), ...words];
   return all.length > 0 ? all : [text("change.layout")];
@@ -39,23 +39,23 @@ function describe(change: Change): string[] {
 
 function changedPassages(pieces: readonly DiffPiece[]): Change[] {
   const changes: Change[] = [];
-  let open: Change | null = null;
+  let currentChange: Change | null = null;
   let lead = "";
   for (const [i, { kind, text: words }] of pieces.entries()) {
     if (kind !== "same") {
-      open ??= [lead, lead];
-      open[kind === "removed" ? 0 : 1] += words;
-    } else if (open && i < pieces.length - 1 && SHORT_GAP.test(words)) {
-      open = [open[0] + words, open[1] + words];
+      currentChange ??= [lead, lead];
+      currentChange[kind === "removed" ? 0 : 1] += words;
+    } else if (currentChange && i < pieces.length - 1 && SHORT_GAP.test(words)) {
+      currentChange = [currentChange[0] + words, currentChange[1] + words];
     } else {
-      if (open) {
-        const isWholeLines = open.every((passage) => passage === "" || passage.endsWith("\n"));
+      if (currentChange) {
+        const isWholeLines = currentChange.every((passage) => passage === "" || passage.endsWith("\n"));
         const tail = isWholeLines ? "" : (WORDS_AFTER.exec(words.slice(0, MAX_CONTEXT))?.[0] ?? "");
-        changes.push([open[0] + tail, open[1] + tail]);
+        changes.push([currentChange[0] + tail, currentChange[1] + tail]);
       }
-      open = null;
+      currentChange = null;
       lead = WORDS_BEFORE.exec(words.slice(-MAX_CONTEXT))?.[0] ?? "";
     }
   }
-  return open ? [...changes, open] : changes;
+  return currentChange ? [...changes, currentChange] : changes;
 }

@@ -115,17 +115,17 @@ function quorum(records: MeetingRecords): string {
     decided,
     bar: decided.result.result.quorum,
   }));
-  const held = all.filter(({ decided }) => isDecisive(decided));
-  const telling = held.length > 0 ? held : all.filter(({ bar }) => ["PRESENT", "PRESENT_WEIGHT"].includes(bar.base));
-  const asked = telling.filter(({ bar }) => bar.base !== "AGAINST" && (bar.right !== "0" || bar.comparison === "GT"));
-  const missed = asked.filter(({ bar }) => !bar.holds);
-  if (asked.length === 0) {
-    return text(telling.length === 0 ? "quorum.unknown" : "quorum.none");
+  const decisive = all.filter(({ decided }) => isDecisive(decided));
+  const relevant = decisive.length > 0 ? decisive : all.filter(({ bar }) => ["PRESENT", "PRESENT_WEIGHT"].includes(bar.base));
+  const withQuorumRule = relevant.filter(({ bar }) => bar.base !== "AGAINST" && (bar.right !== "0" || bar.comparison === "GT"));
+  const missed = withQuorumRule.filter(({ bar }) => !bar.holds);
+  if (withQuorumRule.length === 0) {
+    return text(relevant.length === 0 ? "quorum.unknown" : "quorum.none");
   }
   if (missed.length > 0 && missed.every(({ isRepeated }) => isRepeated)) {
     return text("quorum.repeated");
   }
-  if (missed.length > 0 && missed.length < telling.length) {
+  if (missed.length > 0 && missed.length < relevant.length) {
     return text("quorum.partly", { numbers: formatList([...new Set(missed.map(({ number }) => number))]) });
   }
   return text(missed.length === 0 ? "quorum.reached" : "quorum.missed");

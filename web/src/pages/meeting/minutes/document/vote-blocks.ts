@@ -28,13 +28,13 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
   const { vote, isRepeated } = labelled;
   const decided = records.votes.get(vote.proposalId);
   const time = clockOf(records)(heldAt(vote));
-  const own = vote.declaration && text("declared", { declaration: vote.declaration });
+  const chairDeclaration = vote.declaration && text("declared", { declaration: vote.declaration });
   if (vote.outcome === "CANCELED") {
     const reason = vote.cancelReason && text("reason", { reason: vote.cancelReason.replace(/\s+/g, " ") });
-    return [...paragraphs(sentences(text("canceled", { time }), reason)), ...paragraphs(own)];
+    return [...paragraphs(sentences(text("canceled", { time }), reason)), ...paragraphs(chairDeclaration)];
   }
   if (!decided || !isDecisive(decided)) {
-    return paragraphs(sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), own));
+    return paragraphs(sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), chairDeclaration));
   }
   const {
     proposal,
@@ -43,7 +43,7 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   if (isRepeated) {
-    return paragraphs(sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), own));
+    return paragraphs(sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), chairDeclaration));
   }
   const isMotion = result.system === "basic" || result.system === "optimistic";
   const isPlain = isMotion && !result.sealed && ["APPROVAL", "NO_SUPPORT"].includes(decidedBy);
@@ -60,11 +60,11 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
         turnout(decided, isPlain && vote.excluded.length === 0),
         isMotion && !result.sealed && scoresOf(model),
         // State the result if the chair wrote a custom declaration, which might omit it.
-        (own || result.outcome === "NO_QUORUM" || result.outcome === "TIED") && text("result", { headline }),
+        (chairDeclaration || result.outcome === "NO_QUORUM" || result.outcome === "TIED") && text("result", { headline }),
         !isPlain && why,
       ),
     ),
-    ...paragraphs(own || text("declared", { declaration: proposed }), "EMPHASIS"),
+    ...paragraphs(chairDeclaration || text("declared", { declaration: proposed }), "EMPHASIS"),
   ];
 }
 
@@ -102,11 +102,11 @@ function majority({ proposal: { system, rules } }: DecidedVote): string {
     return system === "basic" ? text("needed.simple") : isElection(system, rules ?? {}) ? text("needed.most") : "";
   }
   const { base, comparison, numerator, denominator } = rule;
-  const is = (top: bigint, bottom: bigint) => BigInt(numerator) * bottom === BigInt(denominator) * top;
-  if (system === "basic" && base === "FOR_AGAINST" && comparison === "GT" && is(1n, 2n)) {
+  const hasShare = (top: bigint, bottom: bigint) => BigInt(numerator) * bottom === BigInt(denominator) * top;
+  if (system === "basic" && base === "FOR_AGAINST" && comparison === "GT" && hasShare(1n, 2n)) {
     return text("needed.simple");
   }
-  const named = is(1n, 2n) ? "half" : is(2n, 3n) ? "two-thirds" : is(3n, 4n) ? "three-quarters" : null;
+  const named = hasShare(1n, 2n) ? "half" : hasShare(2n, 3n) ? "two-thirds" : hasShare(3n, 4n) ? "three-quarters" : null;
   const share = named ? text(`share.${named}`) : `${formatNumber(numerator)}/${formatNumber(denominator)}`;
   return text(`needed.${comparison}`, { share, base: text(`base.${base}`) });
 }
@@ -117,7 +117,7 @@ function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, r
   const start = Date.parse(vote.heldAt ?? result.startsAt);
   const end = Date.parse(vote.heldAt ?? result.endsAt);
   const periods = [...periodsOf(journal).values()].flat().filter((one) => stopOf(one) > start);
-  const there = new Set(
+  const presentIds = new Set(
     periods.filter((one) => one.from.kind === "IN" && startOf(one) <= end).map(({ from }) => from.memberId),
   );
   const weightOf = (id: string) => record.attendees.find(({ memberId }) => memberId === id)?.weight;
@@ -128,7 +128,7 @@ function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, r
   const proxies = periods
     .filter((one) => one.from.kind === "PROXY" && startOf(one) <= start)
     .map(({ from }) => from)
-    .filter(({ memberId }) => !there.has(memberId) && !vote.excluded.includes(memberId));
+    .filter(({ memberId }) => !presentIds.has(memberId) && !vote.excluded.includes(memberId));
   const lapsed = (why: "excluded" | "absent", applies: (holder: string) => boolean) => {
     const givers = proxies.filter(({ holderId }) => applies(holderId ?? "")).map(({ memberId }) => giverOf(memberId));
     return givers.length > 0 && text(`lapsed.${why}`, { names: formatList(givers) });
@@ -137,6 +137,6 @@ function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, r
   return sentences(
     vote.excluded.length > 0 && text("excluded", { names: formatList(vote.excluded.map(nameOf)) }),
     lapsed("excluded", isExcluded),
-    proposal.meeting?.form !== "POSTAL" && lapsed("absent", (holder) => !isExcluded(holder) && !there.has(holder)),
+    proposal.meeting?.form !== "POSTAL" && lapsed("absent", (holder) => !isExcluded(holder) && !presentIds.has(holder)),
   );
 }

@@ -53,11 +53,11 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
   const [isEmptied, setEmptied] = useState(false);
   const stored = notes.stored[name] ?? "";
   const edit = notes.edits[name];
-  const type = (typed: string) => {
+  const onType = (typed: string) => {
     setEmptied(typed === "");
     notes.edit(name, { typed: typed === proposed ? "" : typed, read: edit?.read ?? stored });
   };
-  const settle = (typed: string) => () => notes.edit(name, { typed, read: stored });
+  const resolveConflictWith = (typed: string) => () => notes.edit(name, { typed, read: stored });
   const written = edit?.typed ?? stored;
   return (
     <>
@@ -67,7 +67,7 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
         rows={rows}
         value={written || (isEmptied ? "" : proposed)}
         placeholder={proposed}
-        onInput={({ currentTarget }) => type(currentTarget.value)}
+        onInput={({ currentTarget }) => onType(currentTarget.value)}
       />
       {edit && edit.read !== stored && (
         <Notice
@@ -79,7 +79,7 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
               ["theirs", stored],
             ] as const
           ).map(([choice, typed]) => (
-            <button key={choice} type="button" class="button small" onClick={settle(typed)}>
+            <button key={choice} type="button" class="button small" onClick={resolveConflictWith(typed)}>
               {text(`conflict.${choice}`)}
             </button>
           ))}
@@ -96,18 +96,18 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
 
 /** Offers to note a missed quorum if the meeting held no vote, because only votes record the quorum. */
 function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; notes: Notes }) {
-  const there = floor?.attendance;
+  const attendance = floor?.attendance;
   const hasVoted = meeting.items.some((item) => labelledVotes(item).some(({ vote }) => !countsForNothing(vote)));
-  if (hasVoted || there?.quorumReached !== false) {
+  if (hasVoted || attendance?.quorumReached !== false) {
     return null;
   }
   const { notes: stored = "" } = notes.stored;
   const { notes: { typed, read } = { typed: stored, read: stored } } = notes.edits;
   const sentence = text("quorum.noted", {
-    number: there.people,
-    members: there.members,
-    weight: formatWeight(there.weight, there),
-    all: formatWeight(there.totalWeight, there),
+    number: attendance.people,
+    members: attendance.members,
+    weight: formatWeight(attendance.weight, attendance),
+    all: formatWeight(attendance.totalWeight, attendance),
   });
   const add = () => notes.edit("notes", { typed: `${typed || proposedNotes(meeting)}\n${sentence}`.trim(), read });
   return typed.includes(sentence) ? null : (

@@ -28,7 +28,7 @@ interface Props {
   live: LiveMeeting;
 }
 
-const TIME = { type: "datetime-local", dir: "ltr", required: true } as const;
+const DATETIME_FIELD_PROPS = { type: "datetime-local", dir: "ltr", required: true } as const;
 
 export function PostponeButton({ live }: Props) {
   const { meeting } = live;
@@ -62,7 +62,7 @@ export function PostponeButton({ live }: Props) {
         hint={hint}
         defaultValue={start}
         onInput={({ currentTarget }) => setNewStart(currentTarget.value)}
-        {...TIME}
+        {...DATETIME_FIELD_PROPS}
       />
       {hasPlace(meeting.details.form) && (
         <Field name="place" label={text("place")} defaultValue={oldPlace} maxLength={500} required />
@@ -87,7 +87,7 @@ export function ExtendButton({ live }: Props) {
         label={meetingText("extend.end")}
         hint={hint}
         defaultValue={toZonedInput(new Date(details.endsAt), zone)}
-        {...TIME}
+        {...DATETIME_FIELD_PROPS}
       />
     </FormButton>
   );

@@ -35,7 +35,7 @@ type TextName = "title" | "convener" | "message" | "startsAt" | "endsAt" | "plac
 /** The fields of the meeting form. After a postal vote's notice, only its wording and return address can change. */
 export function PlanFields({ values, sent, register, change }: Props) {
   const facts = useSpaceFacts();
-  const bound = (name: TextName) => ({
+  const fieldProps = (name: TextName) => ({
     name,
     value: values[name],
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => change({ [name]: currentTarget.value }),
@@ -45,16 +45,16 @@ export function PlanFields({ values, sent, register, change }: Props) {
   const isPostal = values.form === "POSTAL";
   const head = (
     <div class="field-grid">
-      <Field {...bound("title")} label={writeText("title")} maxLength={TEXT_LIMITS.title} required />
-      <Field {...bound("convener")} label={text("convener")} placeholder={text("convener.example")} maxLength={200} />
+      <Field {...fieldProps("title")} label={writeText("title")} maxLength={TEXT_LIMITS.title} required />
+      <Field {...fieldProps("convener")} label={text("convener")} placeholder={text("convener.example")} maxLength={200} />
     </div>
   );
   const message = (
     <FoldedFields title={text(values.message === "" ? "message.add" : "message.edit")}>
-      <TextArea {...bound("message")} label={text("message")} maxLength={5000} />
+      <TextArea {...fieldProps("message")} label={text("message")} maxLength={5000} />
     </FoldedFields>
   );
-  const returnAddress = isPostal && allowsPaper(values) && <Field {...bound("place")} label={text("return-address")} />;
+  const returnAddress = isPostal && allowsPaper(values) && <Field {...fieldProps("place")} label={text("return-address")} />;
   if (isPostal && sent) {
     return (
       <>
@@ -67,13 +67,13 @@ export function PlanFields({ values, sent, register, change }: Props) {
   }
   const start = (
     <Field
-      {...bound("startsAt")}
+      {...fieldProps("startsAt")}
       {...time}
       label={isPostal ? writeText("start") : text("start")}
       required={!isPostal}
     />
   );
-  const end = <Field {...bound("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
+  const end = <Field {...fieldProps("endsAt")} {...time} label={writeText("end")} required={isPostal} />;
   // Switching to a postal vote moves the entered start into its end, and back. Otherwise voting would start late.
   const chooseForm = (form: PlanValues["form"]) =>
     change({
@@ -82,7 +82,7 @@ export function PlanFields({ values, sent, register, change }: Props) {
         (isPostal ? { startsAt: values.endsAt, endsAt: "" } : { startsAt: "", endsAt: values.startsAt })),
     });
   // After the notice, the default is the quorum that it announced, not the space's.
-  const usual = (sent ? sent.details.quorum : effectiveRules(null, facts.settings).quorum) ?? NO_QUORUM;
+  const defaultQuorum = (sent ? sent.details.quorum : effectiveRules(null, facts.settings).quorum) ?? NO_QUORUM;
   return (
     <>
       {head}
@@ -97,22 +97,22 @@ export function PlanFields({ values, sent, register, change }: Props) {
         </Select>
         {isPostal ? end : start}
       </div>
-      {hasPlace(values.form) && <PlaceField {...bound("place")} />}
-      {isOnline(values.form) && <TextArea {...bound("joining")} label={text("joining")} rows={2} required />}
+      {hasPlace(values.form) && <PlaceField {...fieldProps("place")} />}
+      {isOnline(values.form) && <TextArea {...fieldProps("joining")} label={text("joining")} rows={2} required />}
       {message}
-      <SpaceFactsContext.Provider value={withQuorum(facts, values.quorum ?? usual)}>
+      <SpaceFactsContext.Provider value={withQuorum(facts, values.quorum ?? defaultQuorum)}>
         <AgendaFields value={values.agenda} register={register} onChange={(agenda) => change({ agenda })} />
       </SpaceFactsContext.Provider>
       <OfficerFields spaceId={facts.space.id} value={values.officers} onChange={(officers) => change({ officers })} />
       <div class="field-grid">
         <QuorumField
           value={values.quorum}
-          usual={usual}
+          usual={defaultQuorum}
           scale={sent ?? facts.space}
           onChange={(quorum) => change({ quorum: quorum ?? sent?.details.quorum ?? null })}
         />
         <Field
-          {...bound("proxyLimit")}
+          {...fieldProps("proxyLimit")}
           label={text("proxies")}
           type="number"
           placeholder={text("proxies.any")}

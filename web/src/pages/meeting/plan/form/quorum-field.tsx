@@ -43,9 +43,9 @@ interface Props {
 /** Selects a meeting's quorum: the default, or a share or number of members who are present or represented. */
 export function QuorumField({ value, usual, scale, onChange }: Props) {
   const offered = quorumOptions();
-  const what = offered.find(([one]) => isSame(one, usual))?.[1];
+  const defaultLabel = offered.find(([one]) => isSame(one, usual))?.[1];
   const options = [
-    [null, what ? writeText("rules.usual.is", { what }) : writeText("rules.usual")] as const,
+    [null, defaultLabel ? writeText("rules.usual.is", { what: defaultLabel }) : writeText("rules.usual")] as const,
     ...offered,
   ];
   const isNumber = value?.base === "PRESENT" && value.comparison === "GE" && value.amount !== undefined;
@@ -55,7 +55,7 @@ export function QuorumField({ value, usual, scale, onChange }: Props) {
       <Select
         name="quorum"
         label={writeText("field.quorum")}
-        hint={(chosen < 0 || (chosen === 0 && !what)) && <QuorumSentence quorum={value ?? usual} scale={scale} />}
+        hint={(chosen < 0 || (chosen === 0 && !defaultLabel)) && <QuorumSentence quorum={value ?? usual} scale={scale} />}
         value={chosen}
         onChange={({ currentTarget }) => onChange(options[Number(currentTarget.value)]?.[0] ?? null)}
       >

@@ -17,7 +17,7 @@ const MAX_PROXIES = 1000;
 export function validatePlan(values: PlanValues): (FieldProblem | null)[] {
   const { form, startsAt, endsAt, officers, proxyLimit } = values;
   const { items } = values.agenda;
-  const long = items.find(({ title }) => [...title].length > TEXT_LIMITS.title);
+  const itemWithLongTitle = items.find(({ title }) => [...title].length > TEXT_LIMITS.title);
   return [
     errorIf(endsAt !== "" && endsAt <= startsAt, "endsAt", text("flaw.end")),
     errorIf(
@@ -25,7 +25,7 @@ export function validatePlan(values: PlanValues): (FieldProblem | null)[] {
       "items",
       text("flaw.items", { found: items.length, most: MAX_ITEMS }),
     ) ??
-      errorIf(!!long, "items", text("flaw.title", { number: long?.number ?? "", most: TEXT_LIMITS.title })) ??
+      errorIf(!!itemWithLongTitle, "items", text("flaw.title", { number: itemWithLongTitle?.number ?? "", most: TEXT_LIMITS.title })) ??
       errorIf(form === "POSTAL" && items.every(({ isHeading }) => isHeading), "items", text("flaw.no-vote")),
     ...items.slice(0, MAX_ITEMS).flatMap((item, i) => validateItem(item, `items[${i}].`)),
     ...validateOfficers(officers),

@@ -28,19 +28,19 @@ export function AuditorLinks({ spaceId, zone, scope }: Props) {
   const path = { spaceId };
   const subjectId = scope?.voteId ?? scope?.meetingId;
   const links = useLoaded(async () => (await api.get(ROUTE, { path })).data.items, spaceId);
-  const [made, setMade] = useState<{ scope: string; address: string } | null>(null);
+  const [createdLink, setCreatedLink] = useState<{ scope: string; address: string } | null>(null);
   const [hasEnded, setEnded] = useState(false);
   const shown = links.data?.filter(({ id }) => !subjectId || id === subjectId) ?? [];
-  const isOffered = scope && links.data && made?.scope !== JSON.stringify(scope) && !(subjectId && shown.length > 0);
-  const make = async (body: Schemas["AuditScope"]) => {
+  const isOffered = scope && links.data && createdLink?.scope !== JSON.stringify(scope) && !(subjectId && shown.length > 0);
+  const createLink = async (body: Schemas["AuditScope"]) => {
     const { data } = await api.post(ROUTE, { path, body });
-    setMade({ scope: JSON.stringify(body), address: location.origin + data.path });
+    setCreatedLink({ scope: JSON.stringify(body), address: location.origin + data.path });
     setEnded(false);
     links.reload();
   };
-  const end = async (linkId: string) => {
+  const revokeLink = async (linkId: string) => {
     await api.delete(`${ROUTE}/{linkId}`, { path: { spaceId, linkId } });
-    setMade(null);
+    setCreatedLink(null);
     setEnded(true);
     links.reload();
   };
@@ -48,24 +48,24 @@ export function AuditorLinks({ spaceId, zone, scope }: Props) {
     <>
       <div class="stack" role="status">
         {hasEnded && <p>{text("link.ended")}</p>}
-        {made && (
+        {createdLink && (
           <>
             <p>{text("link.once")}</p>
             <code class="secret" dir="ltr">
-              {made.address}
+              {createdLink.address}
             </code>
-            <CopyButton value={made.address} />
+            <CopyButton value={createdLink.address} />
           </>
         )}
       </div>
-      {isOffered && <LinkPreview spaceId={spaceId} scope={scope} onMake={() => make(scope)} />}
+      {isOffered && <LinkPreview spaceId={spaceId} scope={scope} onMake={() => createLink(scope)} />}
       <Await of={links} fallback={<Skeleton rows={1} />}>
         {() =>
           shown.map(({ id, kind, title, period, expiresAt }) => (
             <ListItem
               key={id}
               actions={
-                <ActionButton kind="danger" onPress={() => end(id)}>
+                <ActionButton kind="danger" onPress={() => revokeLink(id)}>
                   {text("link.end")}
                 </ActionButton>
               }

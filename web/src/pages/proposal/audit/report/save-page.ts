@@ -2,7 +2,7 @@
 import { saveFile } from "../../../../components/file/save-file";
 
 const LEFT_OUT = "[data-no-report], form, button, progress";
-const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
+const CONTENT_SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'";
 
 /** A copy without controls, and without links, whose URLs can contain an auditor's secret. */
 export function copyOf(part: Element): Element {
@@ -28,7 +28,7 @@ export function savePage(title: string, ...parts: Element[]): void {
   const styles = [...document.styleSheets].flatMap(({ cssRules }) => [...cssRules].map(({ cssText }) => cssText));
   const html = [
     `<!doctype html><html lang="${lang}" dir="${dir || "ltr"}"><head><meta charset="utf-8">`,
-    `<meta http-equiv="Content-Security-Policy" content="${POLICY}">`,
+    `<meta http-equiv="Content-Security-Policy" content="${CONTENT_SECURITY_POLICY}">`,
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
     element("title", title).outerHTML,
     `<style>${styles.join("\n").replaceAll("</", "<\\/")}</style></head><body><main><article class="page narrow saved">`,

@@ -51,9 +51,9 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;
   const before: Draft = { choice: isSecret ? null : (ballot?.choice ?? null), reason: ballot?.reason ?? "" };
-  const [kept, keep, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
+  const [savedDraft, setSavedDraft, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
   const inMemory = useState({ ...before, choice: signer?.resumed ?? before.choice });
-  const [draft, setDraft] = isSecret ? inMemory : [kept, keep];
+  const [draft, setDraft] = isSecret ? inMemory : [savedDraft, setSavedDraft];
   const { isChecking, encrypt, check } = useEncryption(proposal, signer?.isSignedIn);
   const [isCheckedLate, setCheckedLate] = useState(false);
   const [error, setError] = useState<string | null>(null);
@@ -113,16 +113,16 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
   });
   const submit = (event: Event) => {
     event.preventDefault();
-    const found = validateBallot(spec, chosen);
-    const isSame =
+    const ballotError = validateBallot(spec, chosen);
+    const isUnchanged =
       ballot !== null &&
       !isSecret &&
       isSameChoice(draft.choice, before.choice) &&
       draft.reason === before.reason &&
       !signer?.hasUnconfirmed();
-    setError(found ? ballotText(found.key, { count: found.count }) : isSame ? text("same") : null);
+    setError(ballotError ? ballotText(ballotError.key, { count: ballotError.count }) : isUnchanged ? text("same") : null);
     setProblem(null);
-    if (found || isSame || isLoading || isSent) {
+    if (ballotError || isUnchanged || isLoading || isSent) {
       return;
     }
     if (!isLastStep) {

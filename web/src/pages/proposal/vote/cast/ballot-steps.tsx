@@ -33,10 +33,10 @@ export interface BallotStepsProps {
 export function BallotSteps({ proposal, ballot, weight, signer, onStored }: BallotStepsProps) {
   const { id } = proposal;
   const { id: voterId, hasOnlyLink } = useVoter();
-  const name = useBallotStorageKey(id);
+  const storageKey = useBallotStorageKey(id);
   const [isNew, setNew] = useState(false);
   const [isChanging, setChanging] = useState(signer?.resumed != null);
-  const [unsent, setUnsent] = useState<PendingBallot | null>(() => readPendingBallot(name));
+  const [unsent, setUnsent] = useState<PendingBallot | null>(() => readPendingBallot(storageKey));
 
   // True if the stored ballot matches an earlier visit's pending one, but its receipt failed the check.
   const [isDoubted, setDoubted] = useState(false);
@@ -44,14 +44,14 @@ export function BallotSteps({ proposal, ballot, weight, signer, onStored }: Ball
   useEffect(() => {
     if (hasArrived && ballot !== null) {
       const settle = () => {
-        clearPendingBallot(name);
+        clearPendingBallot(storageKey);
         setUnsent(null);
       };
       void isReceiptOf(ballot.receipt, id, voterId, unsent)
         .catch(() => false)
         .then((holds) => (holds ? settle() : setDoubted(true)));
     }
-  }, [name, hasArrived, ballot, id, voterId, unsent]);
+  }, [storageKey, hasArrived, ballot, id, voterId, unsent]);
 
   const finish = (receipt: Schemas["Receipt"], reason: string | null) => {
     setNew(true);

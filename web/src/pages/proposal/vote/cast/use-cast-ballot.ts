@@ -22,7 +22,7 @@ export function useCastBallot(
   onStored: (receipt: Schemas["Receipt"], sent: PendingBallot) => void,
 ) {
   const [casting, setCasting] = useState<CastState>({ name: "idle" });
-  const name = useBallotStorageKey(proposalId);
+  const storageKey = useBallotStorageKey(proposalId);
   const voterId = useVoter().id;
   const sent = useRef<PendingBallot | null>(null);
   const attempts = useRef(0);
@@ -38,7 +38,7 @@ export function useCastBallot(
     // Keep the notice during a retry, so that it does not flicker.
     setCasting(attempts.current === 0 ? { name: "sending" } : { name: "unsure", wait: 0, isRetrying: true });
     try {
-      done.current(await sendBallot(proposalId, sent.current, name, voterId), sent.current);
+      done.current(await sendBallot(proposalId, sent.current, storageKey, voterId), sent.current);
     } catch (cause) {
       const problem = cause as Problem;
       const wait = problem.retryAfter ?? RETRY_DELAYS[Math.min(attempts.current++, RETRY_DELAYS.length - 1)] ?? 30;
@@ -48,7 +48,7 @@ export function useCastBallot(
     } finally {
       isBusy.current = false;
     }
-  }, [proposalId, name, voterId]);
+  }, [proposalId, storageKey, voterId]);
 
   useEffect(() => {
     if (casting.name !== "unsure" || casting.isRetrying) {

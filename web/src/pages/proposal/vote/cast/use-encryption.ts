@@ -28,7 +28,7 @@ export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encr
   const { id, title, body, rules, choices, endsAt } = proposal;
   const canCheck = !!rules?.secret && isSignedIn;
   // Changing any of these repeats the check. The end is left out if the chair can move it, as closing does.
-  const shown = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt, canCheck]);
+  const contentKey = JSON.stringify([id, title, body, rules, choices, rules?.ending?.chair || endsAt, canCheck]);
   const [checked, setChecked] = useState<{ shown: string; encrypt: Encrypt | null } | null>(null);
   const check = async (isWanted = () => true) => {
     checkedKeys.set({ ...checkedKeys.value, [id]: null });
@@ -39,7 +39,7 @@ export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encr
     };
     if (isWanted()) {
       checkedKeys.set({ ...checkedKeys.value, [id]: { holders: prepared.holders } });
-      setChecked({ shown, encrypt });
+      setChecked({ shown: contentKey, encrypt });
     }
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: `shown` has all that is checked
@@ -47,13 +47,13 @@ export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encr
     let isCurrent = true;
     if (canCheck) {
       // After a failure, pressing the button retries the check and shows the error.
-      check(() => isCurrent).catch(() => isCurrent && setChecked({ shown, encrypt: null }));
+      check(() => isCurrent).catch(() => isCurrent && setChecked({ shown: contentKey, encrypt: null }));
     }
     return () => {
       isCurrent = false;
     };
-  }, [shown]);
-  const isChecked = checked?.shown === shown;
+  }, [contentKey]);
+  const isChecked = checked?.shown === contentKey;
   return {
     isChecking: canCheck && !isChecked,
     encrypt: isChecked ? checked.encrypt : null,

@@ -32,15 +32,15 @@ type Step = "checking" | "code" | (Opening & { keys: TrusteeKeys }) | Error;
 export default function OpenResult({ proposal: { id, title, body, choices, rules }, userId, ballots, onSent }: Props) {
   const [step, setStep] = useState<Step>("checking");
   const [percent, setPercent] = useState(0);
-  const ownOf = async (codes: readonly string[]) => {
+  const findOwnShare = async (codes: readonly string[]) => {
     const { share } = (await api.get("/api/v1/proposals/{id}/secret/share", { path: { id } })).data;
     const tried = codes.map((code) =>
       TrusteeKeys.of(code).then((keys) => keys.open(share).then(() => ({ keys, share }))),
     );
     return Promise.any(tried).catch(() => null);
   };
-  const find = async (): Promise<Step> => {
-    const own = await ownOf(codesOf(userId));
+  const verifyBallots = async (): Promise<Step> => {
+    const own = await findOwnShare(codesOf(userId));
     if (own === null) {
       return "code";
     }
@@ -53,7 +53,7 @@ export default function OpenResult({ proposal: { id, title, body, choices, rules
   };
   const check = () => {
     setStep("checking");
-    return find().then(setStep, setStep);
+    return verifyBallots().then(setStep, setStep);
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each vote
   useEffect(() => void (canHash() && check()), [id]);
@@ -77,7 +77,7 @@ export default function OpenResult({ proposal: { id, title, body, choices, rules
           <p>{text("code.needed")}</p>
           <CodeForm
             action={text("code.use")}
-            isRight={async (code) => (await ownOf([code])) !== null}
+            isRight={async (code) => (await findOwnShare([code])) !== null}
             onSheet={(sheet) => {
               keepSheet(sheet, userId);
               return check();

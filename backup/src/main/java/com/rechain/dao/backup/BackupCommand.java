@@ -43,10 +43,10 @@ final class BackupCommand implements Callable<Integer> {
         Optional<Storage> files = noFiles ? Optional.empty() : Optional.of(settings.files());
         try (BackupLocation target = BackupLocation.of(place, settings.backups(), Instant.now())) {
             PlatformBackup backup = new PlatformBackup(settings, files);
-            String saved;
+            String summary;
             try (PendingFile file = target.storage().write(target.name())) {
                 OutputStream out = new BufferedOutputStream(file, 1 << 16);
-                saved = backup.write(out);
+                summary = backup.write(out);
                 out.flush();
                 file.complete();
             }
@@ -54,7 +54,7 @@ final class BackupCommand implements Callable<Integer> {
             if (keep > 0) {
                 target.deleteAllButNewest(keep);
             }
-            spec.commandLine().getOut().println("Saved " + saved + ", in " + target.name());
+            spec.commandLine().getOut().println("Saved " + summary + ", in " + target.name());
         } finally {
             files.ifPresent(Storage::close);
         }

@@ -23,16 +23,16 @@ import java.util.Optional;
 
 /** Writes a backup of the running platform: schemas, unread Kafka events and uploaded files. */
 final class PlatformBackup {
-    static final String FILES = "files/";
+    static final String FILES_PREFIX = "files/";
 
     /** The folders of media-service. The bucket may hold other files too, such as backups. */
-    private static final List<String> UPLOADED = List.of("files/", "parts/");
+    private static final List<String> UPLOAD_FOLDERS = List.of("files/", "parts/");
 
     private final Settings settings;
     private final Optional<Storage> files;
 
     private Instant takenAt = Instant.EPOCH;
-    private long events;
+    private long eventCount;
     private long fileCount;
 
     /**
@@ -54,7 +54,7 @@ final class PlatformBackup {
             for (SchemaAccess schema : schemas) {
                 snapshots.add(SchemaSnapshot.prepare(schema));
             }
-            takenAt = begin(snapshots, unread, schemas);
+            takenAt = beginSnapshots(snapshots, unread, schemas);
             archive = new ArchiveWriter(out, manifest(snapshots));
             for (SchemaSnapshot snapshot : snapshots) {
                 histories.put(snapshot, write(snapshot, unread, archive));
@@ -75,7 +75,7 @@ final class PlatformBackup {
         }
         archive.finish();
         return "%d schemas, %d events on their way and %d files, as of %s"
-                .formatted(schemas.size(), events, fileCount, takenAt);
+                .formatted(schemas.size(), eventCount, fileCount, takenAt);
     }
 
     /** Records the time of this backup, which prevents the alert about missing backups. */
@@ -87,11 +87,11 @@ final class PlatformBackup {
      * Pauses the outbox relays for a few milliseconds and begins all snapshots. Uploaded files can
      * be copied later: they never change, and unused ones are kept for at least a day.
      */
-    private static Instant begin(
+    private static Instant beginSnapshots(
             List<SchemaSnapshot> snapshots, UnreadEvents unread, List<SchemaAccess> schemas)
             throws SQLException {
         try (OutboxLeases _ = OutboxLeases.take(schemas)) {
-            unread.mark();
+            unread.recordOffsets();
             Instant last = Instant.EPOCH;
             for (SchemaSnapshot snapshot : snapshots) {
                 last = snapshot.begin();
@@ -119,7 +119,7 @@ final class PlatformBackup {
         for (String table : snapshot.tables()) {
             SchemaSnapshot.RowsAhead ahead =
                     table.equals(SchemaSnapshot.OUTBOX)
-                            ? out -> events += unread.write(snapshot.schema(), out)
+                            ? out -> eventCount += unread.write(snapshot.schema(), out)
                             : SchemaSnapshot.RowsAhead.NONE;
             if (!table.equals(SchemaSnapshot.HISTORY)) {
                 archive.writeText(entry(snapshot, table), out -> snapshot.write(table, out, ahead));
@@ -132,14 +132,14 @@ final class PlatformBackup {
 
     private void copyFiles(Storage from, ArchiveWriter archive) throws IOException {
         from.forEachName(name -> {
-            if (UPLOADED.stream().noneMatch(name::startsWith)) {
+            if (UPLOAD_FOLDERS.stream().noneMatch(name::startsWith)) {
                 return;
             }
             Optional<InputStream> file = from.read(name);
             // Absent if a moderator deleted the file after it was listed.
             if (file.isPresent()) {
                 try (InputStream content = file.get()) {
-                    archive.writeStored(FILES + name, content::transferTo);
+                    archive.writeStored(FILES_PREFIX + name, content::transferTo);
                 }
                 fileCount++;
             }

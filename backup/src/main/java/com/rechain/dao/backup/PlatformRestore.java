@@ -36,7 +36,7 @@ final class PlatformRestore implements AutoCloseable {
     private final Storage files;
     private final SequencedMap<Schema, SchemaRestore> schemas = new LinkedHashMap<>();
 
-    private boolean deleting;
+    private boolean deletionStarted;
 
     PlatformRestore(Settings settings, Storage files) {
         this.settings = settings;
@@ -60,7 +60,7 @@ final class PlatformRestore implements AutoCloseable {
                 copyFiles(plan, backup);
                 // Check again, because copying may have taken hours.
                 offsets.awaitNoConsumers();
-                delete(offsets);
+                deleteExistingData(offsets);
             }
             load(plan, backup);
             return "%d schemas and %d files, as of %s"
@@ -74,7 +74,7 @@ final class PlatformRestore implements AutoCloseable {
 
     private BackupException failed(String cause, Exception failure) {
         String state =
-                deleting
+                deletionStarted
                         ? "The platform is not complete. Correct the cause, and restore again."
                         : "This restore has deleted no data.";
         return new BackupException(cause + System.lineSeparator() + state, failure);
@@ -124,7 +124,7 @@ final class PlatformRestore implements AutoCloseable {
         backup.read((entry, content) -> {
             if (Table.of(entry).isEmpty()) {
                 try (PendingFile file =
-                        files.write(entry.substring(PlatformBackup.FILES.length()))) {
+                        files.write(entry.substring(PlatformBackup.FILES_PREFIX.length()))) {
                     content.transferTo(file);
                     file.complete();
                 }
@@ -132,8 +132,8 @@ final class PlatformRestore implements AutoCloseable {
         });
     }
 
-    private void delete(ConsumerOffsets offsets) throws SQLException {
-        deleting = true;
+    private void deleteExistingData(ConsumerOffsets offsets) throws SQLException {
+        deletionStarted = true;
         for (SchemaRestore schema : schemas.values()) {
             schema.markUnfinished();
         }

@@ -32,12 +32,12 @@ record RedisCleaner(String mode, String urls, String masterName) {
     private static final int READ_TIMEOUT_MILLIS = 60_000;
 
     void clear() {
-        List<Server> known =
+        List<Server> configured =
                 Stream.of(urls.split(",", -1))
                         .map(url -> Server.of(URI.create(url.strip())))
                         .toList();
         try {
-            for (Server primary : primaries(known)) {
+            for (Server primary : primaries(configured)) {
                 try (Jedis redis = primary.connect()) {
                     clear(redis);
                 }
@@ -72,11 +72,11 @@ record RedisCleaner(String mode, String urls, String masterName) {
         }
     }
 
-    private List<Server> primaries(List<Server> known) {
+    private List<Server> primaries(List<Server> configured) {
         return switch (mode) {
-            case "sentinel" -> List.of(primaryOfSentinels(known));
-            case "cluster" -> primariesOfCluster(known.getFirst());
-            default -> known;
+            case "sentinel" -> List.of(primaryOfSentinels(configured));
+            case "cluster" -> primariesOfCluster(configured.getFirst());
+            default -> configured;
         };
     }
 

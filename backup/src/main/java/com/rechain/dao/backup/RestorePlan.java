@@ -23,7 +23,7 @@ record RestorePlan(Manifest manifest, Map<Schema, SchemaRequirements> schemas, l
     record Table(Schema schema, String name) {
         /** Empty if the entry is an uploaded file. */
         static Optional<Table> of(String entry) {
-            if (entry.startsWith(PlatformBackup.FILES)) {
+            if (entry.startsWith(PlatformBackup.FILES_PREFIX)) {
                 return Optional.empty();
             }
             int slash = entry.indexOf('/');

@@ -10,7 +10,7 @@ public enum NotificationProblem implements ProblemType {
     TOO_MANY_WEBHOOKS(409, "The space has reached the limit of webhooks"),
     MEMBERSHIP_UNKNOWN(503, "Your membership cannot be checked at the moment");
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final int status;
     private final String title;
@@ -25,7 +25,7 @@ public enum NotificationProblem implements ProblemType {
         return MEMBERSHIP_UNKNOWN
                 .with(
                         "Your membership in the space cannot be checked at the moment. Nothing was changed. Try again soon.")
-                .retryAfter(SOON);
+                .retryAfter(RETRY_AFTER);
     }
 
     @Override

@@ -37,7 +37,7 @@ public enum ProposalProblem implements ProblemType {
     NO_SECOND_ROUND(409, "The result does not call for a second round"),
     MEMBERSHIP_UNKNOWN(503, "Your membership cannot be checked at the moment");
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final int status;
     private final String title;
@@ -52,7 +52,7 @@ public enum ProposalProblem implements ProblemType {
         return MEMBERSHIP_UNKNOWN
                 .with(
                         "Your membership in the space cannot be checked at the moment. Nothing was changed. Try again soon.")
-                .retryAfter(SOON);
+                .retryAfter(RETRY_AFTER);
     }
 
     /** The problem of a request that a closed space refuses. */
@@ -67,7 +67,7 @@ public enum ProposalProblem implements ProblemType {
         return EXECUTION_UNDER_WAY
                 .with(
                         "An action of the proposal is being carried out. Try again when it has ended.")
-                .retryAfter(SOON);
+                .retryAfter(RETRY_AFTER);
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class ArchiveReader {
             "The backup is not complete: it was cut off or changed. Use another one.";
 
     private final Source source;
-    private @Nullable String checksums;
+    private @Nullable String previousPassChecksums;
 
     public ArchiveReader(Source source) {
         this.source = source;
@@ -48,7 +48,7 @@ public final class ArchiveReader {
      *     changed since the previous pass
      */
     public Manifest read(Entries entries) throws IOException {
-        StringBuilder found = new StringBuilder();
+        StringBuilder computed = new StringBuilder();
         try (ZipInputStream zip = new ZipInputStream(source.open(), UTF_8)) {
             ZipEntry first = zip.getNextEntry();
             if (first == null || !first.getName().equals(Manifest.NAME)) {
@@ -56,13 +56,13 @@ public final class ArchiveReader {
             }
             byte[] json = zip.readAllBytes();
             Manifest manifest = Manifest.read(json);
-            appendChecksum(found, Checksum.sha256().digest(json), Manifest.NAME);
+            appendChecksum(computed, Checksum.sha256().digest(json), Manifest.NAME);
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().equals(ArchiveWriter.CHECKSUMS)) {
-                    compare(found.toString(), new String(zip.readAllBytes(), UTF_8));
+                    verifyChecksums(computed.toString(), new String(zip.readAllBytes(), UTF_8));
                     return manifest;
                 }
-                appendChecksum(found, readEntry(entry.getName(), zip, entries), entry.getName());
+                appendChecksum(computed, readEntry(entry.getName(), zip, entries), entry.getName());
             }
             throw new BackupException(INCOMPLETE);
         } catch (EOFException | ZipException e) {
@@ -70,11 +70,11 @@ public final class ArchiveReader {
         }
     }
 
-    private void compare(String found, String written) {
-        if (!found.equals(written) || (checksums != null && !found.equals(checksums))) {
+    private void verifyChecksums(String computed, String written) {
+        if (!computed.equals(written) || (previousPassChecksums != null && !computed.equals(previousPassChecksums))) {
             throw new BackupException(INCOMPLETE);
         }
-        checksums = found;
+        previousPassChecksums = computed;
     }
 
     /** Passes an entry to {@code entries}, and returns its checksum. */
@@ -87,8 +87,8 @@ public final class ArchiveReader {
         return digest.digest();
     }
 
-    private static void appendChecksum(StringBuilder found, byte[] digest, String name) {
-        found.append(HexFormat.of().formatHex(digest)).append("  ").append(name).append('\n');
+    private static void appendChecksum(StringBuilder computed, byte[] digest, String name) {
+        computed.append(HexFormat.of().formatHex(digest)).append("  ").append(name).append('\n');
     }
 
     /** Closing an entry must not close the archive. */

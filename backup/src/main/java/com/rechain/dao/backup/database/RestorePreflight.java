@@ -40,15 +40,15 @@ final class RestorePreflight {
     /**
      * @throws BackupException if the server refuses something
      */
-    void run(SchemaRequirements saved) throws SQLException {
-        requirePacketsOf(saved.longestStatement() + PACKET_OVERHEAD);
+    void run(SchemaRequirements requirements) throws SQLException {
+        requirePacketsOf(requirements.longestStatementBytes() + PACKET_OVERHEAD);
         sql.setEscapeProcessing(false);
-        sql.execute(TableDump.SESSION);
+        sql.execute(TableDump.SESSION_SETTINGS);
         for (String statement : PRIVILEGE_CHECKS) {
-            require(statement, "cannot be changed");
+            executeOrFail(statement, "cannot be changed");
         }
-        for (Map.Entry<String, String> table : saved.definitions().entrySet()) {
-            require(asTrialTable(table.getValue()), "does not take the table " + table.getKey());
+        for (Map.Entry<String, String> table : requirements.definitions().entrySet()) {
+            executeOrFail(asTrialTable(table.getValue()), "does not take the table " + table.getKey());
             sql.execute("DROP TABLE " + TRIAL);
         }
     }
@@ -75,7 +75,7 @@ final class RestorePreflight {
         }
     }
 
-    private void require(String statement, String problem) {
+    private void executeOrFail(String statement, String problem) {
         try {
             sql.execute(statement);
         } catch (SQLException e) {

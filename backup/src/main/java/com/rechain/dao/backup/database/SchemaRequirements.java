@@ -35,7 +35,7 @@ public final class SchemaRequirements {
         return definitions;
     }
 
-    int longestStatement() {
+    int longestStatementBytes() {
         return longestStatement;
     }
 }

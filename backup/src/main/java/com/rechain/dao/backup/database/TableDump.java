@@ -17,7 +17,7 @@ import java.util.Set;
 /** Writes a table as SQL: its definition and its rows. Reads the rows as a stream. */
 final class TableDump {
     /** Begins every dump, so that other SQL clients load it with the right settings too. */
-    static final String SESSION =
+    static final String SESSION_SETTINGS =
             "SET NAMES utf8mb4, SESSION sql_mode = 'NO_AUTO_VALUE_ON_ZERO', SESSION time_zone ="
                     + " '+00:00', SESSION foreign_key_checks = 0, SESSION unique_checks = 0;\n";
 
@@ -47,7 +47,7 @@ final class TableDump {
             // Going back to the savepoint releases the lock on the definition of the table.
             // Otherwise a migration, and all requests behind it, would wait for the whole backup.
             sql.execute("SAVEPOINT one_table");
-            out.write(SESSION.getBytes(UTF_8));
+            out.write(SESSION_SETTINGS.getBytes(UTF_8));
             out.write((definition(sql) + ";\n").getBytes(UTF_8));
             ahead.writeTo(out);
             if (!WITHOUT_ROWS.contains(table)) {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 /** Sets the Kafka offsets from which the services consume after a restore. */
 public final class ConsumerOffsets implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final KafkaAdmin kafka;
     private final List<Schema> schemas;
@@ -32,15 +32,15 @@ public final class ConsumerOffsets implements AutoCloseable {
      * @throws BackupException if a service is still connected after the timeout
      */
     public void awaitNoConsumers() {
-        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        long deadlineNanos = System.nanoTime() + STOP_TIMEOUT.toNanos();
         for (Schema consumer : schemas) {
             while (kafka.isRunning(consumer)) {
-                if (System.nanoTime() > end) {
+                if (System.nanoTime() > deadlineNanos) {
                     throw new BackupException(
                             consumer.service()
                                     + " still runs. Stop the platform before you restore a backup.");
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }
@@ -50,7 +50,7 @@ public final class ConsumerOffsets implements AutoCloseable {
         Map<TopicPartition, Long> oldest = kafka.earliestOffsets(partitions());
         for (Schema consumer : Schema.values()) {
             Map<TopicPartition, Long> next = new HashMap<>(oldest);
-            next.putAll(kafka.applied(consumer));
+            next.putAll(kafka.committedOffsets(consumer));
             setOffsets(consumer, next);
         }
     }

@@ -63,7 +63,7 @@ final class KafkaAdmin implements AutoCloseable {
     }
 
     /** The offsets that a service has committed. Partitions without one are left out. */
-    Map<TopicPartition, Long> applied(Schema reader) {
+    Map<TopicPartition, Long> committedOffsets(Schema reader) {
         Map<TopicPartition, Long> applied = new HashMap<>();
         try {
             Map<TopicPartition, OffsetAndMetadata> committed =
@@ -76,7 +76,7 @@ final class KafkaAdmin implements AutoCloseable {
                 }
             });
         } catch (ExecutionException e) {
-            requireUnknownGroup(e);
+            rethrowUnlessUnknownGroup(e);
         }
         return applied;
     }
@@ -93,7 +93,7 @@ final class KafkaAdmin implements AutoCloseable {
                                             .get(group)));
             return !description.members().isEmpty();
         } catch (ExecutionException e) {
-            requireUnknownGroup(e);
+            rethrowUnlessUnknownGroup(e);
             return false;
         }
     }
@@ -106,7 +106,7 @@ final class KafkaAdmin implements AutoCloseable {
         awaitOrFail(admin.alterConsumerGroupOffsets(reader.service(), committed).all());
     }
 
-    private static void requireUnknownGroup(ExecutionException failure) {
+    private static void rethrowUnlessUnknownGroup(ExecutionException failure) {
         if (!(failure.getCause() instanceof GroupIdNotFoundException)) {
             throw failed(failure);
         }

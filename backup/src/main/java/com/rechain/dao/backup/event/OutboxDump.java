@@ -68,7 +68,7 @@ final class OutboxDump {
                     throw new BackupException("Kafka does not deliver the events that it has.");
                 }
                 for (ConsumerRecord<byte[], byte[]> event : batch) {
-                    if (isMarked(event) && isValidEvent(event)) {
+                    if (isInRange(event) && isValidEvent(event)) {
                         rows.add(row(event));
                         count++;
                     }
@@ -83,7 +83,7 @@ final class OutboxDump {
                 .allMatch(range -> kafka.position(range.getKey()) >= range.getValue().end());
     }
 
-    private boolean isMarked(ConsumerRecord<byte[], byte[]> event) {
+    private boolean isInRange(ConsumerRecord<byte[], byte[]> event) {
         UnreadEvents.Range range = ranges.get(new TopicPartition(event.topic(), event.partition()));
         return range != null && event.offset() < range.end();
     }

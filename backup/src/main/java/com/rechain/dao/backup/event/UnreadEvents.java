@@ -12,7 +12,7 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Saves the events in Kafka that at least one service has not applied. {@link #mark} records their
+ * Saves the events in Kafka that at least one service has not applied. {@link #recordOffsets} records their
  * offsets while the outbox relays are paused, before the database snapshots begin. So the snapshots
  * include the effects of all earlier events, and their outboxes hold all later ones.
  */
@@ -30,7 +30,7 @@ public final class UnreadEvents implements AutoCloseable {
     record Range(long begin, long end) {}
 
     /**
-     * Connects, so that {@link #mark} takes only a moment.
+     * Connects, so that {@link #recordOffsets} takes only a moment.
      *
      * @param settings the properties of the Kafka client
      */
@@ -41,13 +41,13 @@ public final class UnreadEvents implements AutoCloseable {
         kafka.earliestOffsets(kafka.partitions(topics(schemas)));
     }
 
-    public void mark() {
+    public void recordOffsets() {
         Set<TopicPartition> partitions = kafka.partitions(topics(schemas));
         Map<TopicPartition, Long> oldest = kafka.earliestOffsets(partitions);
         Map<TopicPartition, Long> begins = kafka.endOffsets(partitions);
         Map<TopicPartition, Long> ends = Map.copyOf(begins);
         for (Schema reader : schemas) {
-            Map<TopicPartition, Long> applied = kafka.applied(reader);
+            Map<TopicPartition, Long> applied = kafka.committedOffsets(reader);
             for (TopicPartition partition : partitions) {
                 if (reader.readTopics().contains(partition.topic())) {
                     // A service without a committed offset starts at the oldest event.

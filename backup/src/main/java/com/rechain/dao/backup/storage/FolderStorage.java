@@ -28,8 +28,8 @@ import java.util.Set;
  * owner of the folder.
  */
 final class FolderStorage implements Storage {
-    private static final String HIDDEN = ".";
-    private static final String UNFINISHED = ".part";
+    private static final String HIDDEN_PREFIX = ".";
+    private static final String UNFINISHED_SUFFIX = ".part";
 
     /** An unfinished file that is older than this was left by a killed process. */
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
@@ -65,7 +65,7 @@ final class FolderStorage implements Storage {
         Path folder = Objects.requireNonNull(file.getParent());
         createFolders(root.relativize(folder));
         deleteAbandoned(folder);
-        Path temporary = file.resolveSibling(HIDDEN + file.getFileName() + UNFINISHED);
+        Path temporary = file.resolveSibling(HIDDEN_PREFIX + file.getFileName() + UNFINISHED_SUFFIX);
         Files.deleteIfExists(temporary);
         Set<StandardOpenOption> create =
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
@@ -77,7 +77,7 @@ final class FolderStorage implements Storage {
     private static void deleteAbandoned(Path folder) throws IOException {
         long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
         try (DirectoryStream<Path> unfinished =
-                Files.newDirectoryStream(folder, HIDDEN + "*" + UNFINISHED)) {
+                Files.newDirectoryStream(folder, HIDDEN_PREFIX + "*" + UNFINISHED_SUFFIX)) {
             for (Path file : unfinished) {
                 if (file.toFile().lastModified() < limit) {
                     Files.deleteIfExists(file);
@@ -158,7 +158,7 @@ final class FolderStorage implements Storage {
         }
 
         private static boolean isHidden(Path path) {
-            return path.getFileName().toString().startsWith(HIDDEN);
+            return path.getFileName().toString().startsWith(HIDDEN_PREFIX);
         }
     }
 

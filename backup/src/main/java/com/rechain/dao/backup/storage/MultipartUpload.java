@@ -24,7 +24,7 @@ final class MultipartUpload extends PendingFile {
     private final int partSize;
     private final List<CompletedPart> parts = new ArrayList<>();
     private byte[] buffer = new byte[64 << 10];
-    private int length;
+    private int bufferedBytes;
     private @Nullable String uploadId;
 
     MultipartUpload(S3Client s3, String bucket, String key, int partSize) {
@@ -38,17 +38,17 @@ final class MultipartUpload extends PendingFile {
     public void write(byte[] bytes, int offset, int count) {
         int written = 0;
         while (written < count) {
-            if (length == partSize) {
+            if (bufferedBytes == partSize) {
                 sendPart();
             }
-            int next = Math.min(count - written, partSize - length);
-            if (length + next > buffer.length) {
-                int larger = Math.max(length + next, Math.min(2 * buffer.length, partSize));
+            int bytesToCopy = Math.min(count - written, partSize - bufferedBytes);
+            if (bufferedBytes + bytesToCopy > buffer.length) {
+                int larger = Math.max(bufferedBytes + bytesToCopy, Math.min(2 * buffer.length, partSize));
                 buffer = Arrays.copyOf(buffer, larger);
             }
-            System.arraycopy(bytes, offset + written, buffer, length, next);
-            length += next;
-            written += next;
+            System.arraycopy(bytes, offset + written, buffer, bufferedBytes, bytesToCopy);
+            bufferedBytes += bytesToCopy;
+            written += bytesToCopy;
         }
     }
 
@@ -95,20 +95,20 @@ final class MultipartUpload extends PendingFile {
                                 content())
                         .eTag();
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
-        length = 0;
+        bufferedBytes = 0;
     }
 
     /** Wraps the buffered bytes as a request body, without copying them. */
     private RequestBody content() {
         return RequestBody.fromContentProvider(
-                () -> new ByteArrayInputStream(buffer, 0, length),
-                length,
+                () -> new ByteArrayInputStream(buffer, 0, bufferedBytes),
+                bufferedBytes,
                 "application/octet-stream");
     }
 
     /** A bucket with Object Lock requires a checksum, and all S3 vendors support MD5. */
     private String md5() {
         return Md5Utils.md5AsBase64(
-                length == buffer.length ? buffer : Arrays.copyOf(buffer, length));
+                bufferedBytes == buffer.length ? buffer : Arrays.copyOf(buffer, bufferedBytes));
     }
 }

@@ -87,8 +87,8 @@ public final class ChannelListener {
 
     /** One attempt to subscribe, until the connection is lost. It is never used again. */
     private final class Subscription {
-        private final long begun = System.nanoTime();
-        private long lastReceived;
+        private final long startedAtNanos = System.nanoTime();
+        private long lastReceivedNanos;
         private boolean subscribed;
         private boolean closed;
         private @Nullable RedisConnection connection;
@@ -109,8 +109,8 @@ public final class ChannelListener {
         boolean isLost() {
             long now = System.nanoTime();
             return closed
-                    || subscribed && now - lastReceived > MAX_SILENCE_NANOS
-                    || !subscribed && now - begun > MAX_ATTEMPT_NANOS;
+                    || subscribed && now - lastReceivedNanos > MAX_SILENCE_NANOS
+                    || !subscribed && now - startedAtNanos > MAX_ATTEMPT_NANOS;
         }
 
         private void listen(RedisConnection connected) {
@@ -131,16 +131,16 @@ public final class ChannelListener {
             if (closed || push.size() < 3) {
                 return;
             }
-            lastReceived = System.nanoTime();
+            lastReceivedNanos = System.nanoTime();
             String channel = push.get(1).toString();
             for (Subscriber subscriber : subscribers) {
                 if (subscriber.channel().equals(channel)) {
-                    pass(push, subscriber);
+                    dispatch(push, subscriber);
                 }
             }
         }
 
-        private void pass(Response push, Subscriber subscriber) {
+        private void dispatch(Response push, Subscriber subscriber) {
             switch (push.get(0).toString()) {
                 case "subscribe" -> {
                     subscribed = true;

@@ -54,9 +54,9 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
 
     /** Adds user-written text in its own direction, which may differ from the document's. */
     private void addUserText(String style, String text) {
-        int rightward = Xhtml.rightwardLetters(text);
+        int leftToRightMajority = Xhtml.rightwardLetters(text);
         addParagraph(
-                body, style, text, rightward == 0 ? isRightToLeft : rightward < 0, keepsWithNext);
+                body, style, text, leftToRightMajority == 0 ? isRightToLeft : leftToRightMajority < 0, keepsWithNext);
     }
 
     private DocxElement addParagraph(

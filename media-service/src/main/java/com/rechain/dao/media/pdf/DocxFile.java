@@ -57,7 +57,7 @@ final class DocxFile {
     private DocxElement document(Map<String, byte[]> uploads) throws ParserConfigurationException {
         DocxElement document = DocxElement.root("w:document");
         DocxElement body = document.add("w:body");
-        title(body, "Title");
+        addTitle(body, "Title");
         List<Block> blocks = request.blocks();
         for (int i = 0; i < blocks.size(); i++) {
             boolean keepsWithNext = i + 1 < blocks.size() && blocks.get(i + 1).staysWithPrevious();
@@ -90,7 +90,7 @@ final class DocxFile {
 
     private DocxElement footer() throws ParserConfigurationException {
         DocxElement footer = DocxElement.root("w:ftr");
-        DocxElement line = title(footer, "Footer");
+        DocxElement line = addTitle(footer, "Footer");
         line.add("w:r").add("w:tab");
         line.add("w:fldSimple", "w:instr", "PAGE").addRuns("1", false, false);
         line.addRuns("/", false, false);
@@ -98,7 +98,7 @@ final class DocxFile {
         return footer;
     }
 
-    private DocxElement title(DocxElement parent, String style) {
+    private DocxElement addTitle(DocxElement parent, String style) {
         DocxElement paragraph = parent.add("w:p");
         DocxElement properties = paragraph.add("w:pPr");
         properties.add("w:pStyle", "w:val", style);

@@ -8,7 +8,7 @@ final class DocxPictures {
     private static final int UNITS_PER_MILLIMETRE = 36_000;
 
     private final Map<String, byte[]> files = new LinkedHashMap<>();
-    private int drawn;
+    private int drawingCount;
 
     /** The pictures by their file names, which are also the ids of their relationships. */
     Map<String, byte[]> files() {
@@ -32,16 +32,16 @@ final class DocxPictures {
     private void draw(DocxElement paragraph, String file, PictureBox size, String description) {
         long width = Math.round(size.width() * UNITS_PER_MILLIMETRE);
         long height = Math.round(size.height() * UNITS_PER_MILLIMETRE);
-        drawn++;
+        drawingCount++;
         DocxElement inline = paragraph.add("w:r").add("w:drawing").add("wp:inline");
         inline.add("wp:extent", "cx", width, "cy", height);
-        inline.add("wp:docPr", "id", drawn, "name", file, "descr", description);
+        inline.add("wp:docPr", "id", drawingCount, "name", file, "descr", description);
         DocxElement picture =
                 inline.add("a:graphic")
                         .add("a:graphicData", "uri", DocxElement.PICTURE)
                         .add("pic:pic");
         DocxElement names = picture.add("pic:nvPicPr");
-        names.add("pic:cNvPr", "id", drawn, "name", file);
+        names.add("pic:cNvPr", "id", drawingCount, "name", file);
         names.add("pic:cNvPicPr");
         DocxElement fill = picture.add("pic:blipFill");
         fill.add("a:blip", "r:embed", file);

@@ -49,8 +49,8 @@ final class PdfMarkup {
         add(head, "style").setTextContent(style);
         Element body = add(html, "body");
         body.setAttribute("class", request.runsRightToLeft() ? "rtl" : "ltr");
-        headline(body, "div", request.title()).setAttribute("id", "foot");
-        headline(body, "h1", request.title());
+        addHeadline(body, "div", request.title()).setAttribute("id", "foot");
+        addHeadline(body, "h1", request.title());
         List<Block> blocks = request.blocks();
         for (int start = 0, end = 1; start < blocks.size(); end++) {
             if (end == blocks.size() || !blocks.get(end).staysWithPrevious()) {
@@ -66,7 +66,7 @@ final class PdfMarkup {
         Element parent = group;
         for (Block block : blocks) {
             if (block.type() == Type.PROFILE) {
-                parent = profile(group, block);
+                parent = addProfile(group, block);
             }
             block(parent, block)
                     .setAttribute("class", block.type().name() + (block.isSmall() ? " small" : ""));
@@ -77,22 +77,22 @@ final class PdfMarkup {
         List<List<String>> rows = block.rowsOrNone();
         String text = block.textOrNone();
         return switch (block.type()) {
-            case CHAPTER, SECTION -> headline(parent, "h2", text);
+            case CHAPTER, SECTION -> addHeadline(parent, "h2", text);
             case HEADING -> add(parent, "h3", text);
             case SUBHEADING, PROFILE -> add(parent, "h4", text);
             case PARAGRAPH -> add(parent, "p", text);
-            case EMPHASIS -> headline(parent, "p", text);
-            case LIST -> items(add(parent, "ul"), rows);
+            case EMPHASIS -> addHeadline(parent, "p", text);
+            case LIST -> addItems(add(parent, "ul"), rows);
             case FACTS, HASHES -> TableMarkup.facts(parent, rows, request.runsRightToLeft());
             case TABLE -> TableMarkup.table(parent, rows, request.runsRightToLeft());
             case PICTURE -> figure(add(parent, "div"), block);
-            case QR_CODE -> qrCodes(add(parent, "div"), rows);
-            case SIGNATURES -> signatures(add(parent, "div"), rows);
+            case QR_CODE -> addQrCodes(add(parent, "div"), rows);
+            case SIGNATURES -> addSignatureLines(add(parent, "div"), rows);
         };
     }
 
     /** Adds a headline. In Arabic it stays right-to-left, even with long Latin names. */
-    private Element headline(Element parent, String name, String text) {
+    private Element addHeadline(Element parent, String name, String text) {
         Element element = add(parent, name, text);
         if (request.runsRightToLeft() && Xhtml.hasRightToLeft(text)) {
             element.setAttribute("dir", "rtl");
@@ -100,13 +100,13 @@ final class PdfMarkup {
         return element;
     }
 
-    private static Element items(Element list, List<List<String>> rows) {
+    private static Element addItems(Element list, List<List<String>> rows) {
         // Removes dir, which would move an item's bullet to the other side.
         rows.forEach(row -> add(list, "li", String.join(" ", row)).removeAttribute("dir"));
         return list;
     }
 
-    private static Element signatures(Element lines, List<List<String>> rows) {
+    private static Element addSignatureLines(Element lines, List<List<String>> rows) {
         for (List<String> row : rows) {
             Element line = div(lines, rows.size() == 4 ? "line quarter" : "line");
             row.forEach(text -> add(line, "p", text));
@@ -116,7 +116,7 @@ final class PdfMarkup {
     }
 
     /** Adds a portrait, and returns the container for the blocks beside it. */
-    private Element profile(Element parent, Block block) {
+    private Element addProfile(Element parent, Block block) {
         Element row = div(parent, "person together");
         boolean hasPortrait = picture(div(row, "aside"), block, PictureBox.PORTRAIT).isPresent();
         return div(row, hasPortrait ? "beside" : "");
@@ -150,7 +150,7 @@ final class PdfMarkup {
                 });
     }
 
-    private static Element qrCodes(Element codes, List<List<String>> rows) {
+    private static Element addQrCodes(Element codes, List<List<String>> rows) {
         for (List<String> row : rows) {
             image(div(codes, "aside"), QrPicture.dataUrl(row.getFirst()), row.getLast());
             Element beside = div(codes, "beside");

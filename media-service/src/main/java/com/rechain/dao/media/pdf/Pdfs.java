@@ -29,7 +29,7 @@ class Pdfs {
     static final int MAX_PICTURES = 500;
     private static final int MAX_WAITING = 4;
 
-    private final ExecutorService thread =
+    private final ExecutorService executor =
             new ThreadPoolExecutor(
                     0,
                     1,
@@ -53,7 +53,7 @@ class Pdfs {
         List<String> keys = request.pictures();
         List<ReadableFile> readable = keys.isEmpty() ? List.of() : files.readable(keys, readerId);
         try {
-            return thread.submit(() -> file(request, pictures.read(request, readable))).get();
+            return executor.submit(() -> file(request, pictures.read(request, readable))).get();
         } catch (RejectedExecutionException _) {
             throw new ProblemException(
                     PlatformProblem.UNAVAILABLE
@@ -91,6 +91,6 @@ class Pdfs {
 
     @PreDestroy
     void stop() {
-        thread.shutdownNow();
+        executor.shutdownNow();
     }
 }

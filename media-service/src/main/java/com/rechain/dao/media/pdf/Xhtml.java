@@ -18,9 +18,9 @@ final class Xhtml {
     static Element add(Node parent, String name, String text) {
         Element element = add(parent, name);
         element.setTextContent(printable(text));
-        int rightward = rightwardLetters(text);
-        if (rightward != 0) {
-            element.setAttribute("dir", rightward > 0 ? "ltr" : "rtl");
+        int leftToRightMajority = rightwardLetters(text);
+        if (leftToRightMajority != 0) {
+            element.setAttribute("dir", leftToRightMajority > 0 ? "ltr" : "rtl");
         }
         if (hasRightToLeft(text)) {
             // The typesetter copies the title attribute to the PDF tag, where TextLayer reads it.

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Problems("not-found")
 public class PartResource {
-    private final PartialUploads partial;
+    private final PartialUploads partialUploads;
     private final FileCatalogue files;
     private final BodyReceiver receiver;
     private final UploadSlots slots;
@@ -52,14 +52,14 @@ public class PartResource {
     private final CurrentCaller caller;
 
     PartResource(
-            PartialUploads partial,
+            PartialUploads partialUploads,
             FileCatalogue files,
             BodyReceiver receiver,
             UploadSlots slots,
             UploadMetrics metrics,
             SpaceAccess access,
             CurrentCaller caller) {
-        this.partial = partial;
+        this.partialUploads = partialUploads;
         this.files = files;
         this.receiver = receiver;
         this.slots = slots;
@@ -83,14 +83,14 @@ public class PartResource {
     @Problems("state-conflict: parts are missing")
     public Response file(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
-        Optional<PartialUpload> upload = partial.find(id, userId);
+        Optional<PartialUpload> upload = partialUploads.find(id, userId);
         if (upload.isPresent() && upload.get().hash() == null) {
             return withOffset(
                     Response.fromResponse(
                             ProblemResponses.of(
                                     PlatformProblem.STATE_CONFLICT.with(
                                             "Send the rest of the file with PATCH."))),
-                    partial.offset(upload.get()),
+                    partialUploads.offset(upload.get()),
                     false);
         }
         return upload.map(PartialUpload::hash)
@@ -98,7 +98,7 @@ public class PartResource {
                 .or(() -> files.find(id).filter(file -> userId.equals(file.uploaderId())))
                 .filter(file -> file.state() == FileState.AVAILABLE)
                 .map(MediaFileResponse::of)
-                .orElseGet(PartResource::unknown);
+                .orElseGet(PartResource::uploadNotFound);
     }
 
     @HEAD
@@ -108,15 +108,15 @@ public class PartResource {
             description = "Upload-Offset is where the next part begins.")
     @APIResponse(responseCode = "204", description = "The headers tell how far it is")
     public Response offset(@PathParam("id") UUID id) {
-        return partial.find(id, caller.require().userId())
+        return partialUploads.find(id, caller.require().userId())
                 .map(upload ->
                         withOffset(
                                 Response.noContent()
                                         .header(UploadHeaders.LENGTH, upload.length())
                                         .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE),
-                                partial.offset(upload),
+                                partialUploads.offset(upload),
                                 upload.hash() != null))
-                .orElseGet(PartResource::unknown);
+                .orElseGet(PartResource::uploadNotFound);
     }
 
     @PATCH
@@ -160,17 +160,17 @@ public class PartResource {
             @HeaderParam(UploadHeaders.OFFSET) @Nullable Long offset,
             @HeaderParam(UploadHeaders.COMPLETE) @Nullable String complete,
             InputStream body) {
-        Optional<PartialUpload> found = partial.find(id, caller.require().userId());
+        Optional<PartialUpload> found = partialUploads.find(id, caller.require().userId());
         if (found.isEmpty() || found.get().hash() != null) {
             receiver.skip(body);
-            return found.isEmpty() ? unknown() : file(id);
+            return found.isEmpty() ? uploadNotFound() : file(id);
         }
         PartialUpload upload = found.get();
         return slots.run(() -> {
             PartOutcome outcome =
                     offset == null
-                            ? new PartOutcome.Mismatch(partial.offset(upload))
-                            : partial.append(upload, offset, body);
+                            ? new PartOutcome.Mismatch(partialUploads.offset(upload))
+                            : partialUploads.append(upload, offset, body);
             return switch (outcome) {
                 case PartOutcome.Continued(long end) ->
                         UploadHeaders.YES.equals(complete)
@@ -199,7 +199,7 @@ public class PartResource {
                         : access.checkUpload(upload.accountId(), spaceId);
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
-                        UploadResource.answer(metrics.measure(() -> partial.complete(upload))));
+                        UploadResource.answer(metrics.measure(() -> partialUploads.complete(upload))));
     }
 
     private static Response mismatch(long offset) {
@@ -220,7 +220,7 @@ public class PartResource {
                 .build();
     }
 
-    private static Response unknown() {
+    private static Response uploadNotFound() {
         return ProblemResponses.of(
                 PlatformProblem.NOT_FOUND.with(
                         "There is no such upload, or it can no longer be continued. Begin a new one."));

@@ -41,7 +41,7 @@ final class UploadProblems {
                     MediaProblem.DOCUMENT_TOO_LARGE.with(
                             "Unpacked, a document can have %d MB in %d parts. Send a smaller one, or a PDF of it."
                                     .formatted(
-                                            OfficeArchive.MAX_UNPACKED >> 20,
+                                            OfficeArchive.MAX_UNPACKED_BYTES >> 20,
                                             OfficeArchive.MAX_PARTS));
         };
     }

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class UploadResource {
     private final Uploads uploads;
-    private final PartialUploads partial;
+    private final PartialUploads partialUploads;
     private final BodyReceiver receiver;
     private final UploadSlots slots;
     private final UploadMetrics metrics;
@@ -54,14 +54,14 @@ public class UploadResource {
 
     UploadResource(
             Uploads uploads,
-            PartialUploads partial,
+            PartialUploads partialUploads,
             BodyReceiver receiver,
             UploadSlots slots,
             UploadMetrics metrics,
             SpaceAccess access,
             CurrentCaller caller) {
         this.uploads = uploads;
-        this.partial = partial;
+        this.partialUploads = partialUploads;
         this.receiver = receiver;
         this.slots = slots;
         this.metrics = metrics;
@@ -120,19 +120,19 @@ public class UploadResource {
             InputStream body) {
         UUID userId = caller.require().userId();
         String cleaned = FileName.clean(name);
-        boolean continues = UploadHeaders.NO.equals(complete);
-        long announced = size(continues ? length : contentLength);
+        boolean isResumable = UploadHeaders.NO.equals(complete);
+        long declaredBytes = size(isResumable ? length : contentLength);
         Optional<Problem> refusal =
                 FileName.refusal(cleaned)
-                        .or(() -> tooLarge(announced))
+                        .or(() -> tooLarge(declaredBytes))
                         .or(() -> refusal(userId, spaceId));
         if (refusal.isPresent()) {
             receiver.skip(body);
             return ProblemResponses.of(refusal.get());
         }
         return slots.run(() ->
-                continues
-                        ? begin(userId, spaceId, cleaned, announced, body)
+                isResumable
+                        ? begin(userId, spaceId, cleaned, declaredBytes, body)
                         : receive(userId, spaceId, cleaned, body));
     }
 
@@ -173,8 +173,8 @@ public class UploadResource {
                                     "required",
                                     "An upload in parts begins with the length of the whole file.")));
         }
-        PartialUpload upload = partial.begin(userId, spaceId, name, length);
-        return switch (partial.append(upload, 0, body)) {
+        PartialUpload upload = partialUploads.begin(userId, spaceId, name, length);
+        return switch (partialUploads.append(upload, 0, body)) {
             case PartOutcome.Continued(long offset) ->
                     Created.at("/api/v1/uploads/" + upload.id())
                             .header(UploadHeaders.COMPLETE, UploadHeaders.NO)
@@ -183,9 +183,9 @@ public class UploadResource {
                             .build();
             case PartOutcome.Mismatch(long offset) ->
                     throw new IllegalStateException("A new upload has " + offset + " bytes");
-            case PartOutcome.TooLong(long most) -> {
+            case PartOutcome.TooLong(long declaredLength) -> {
                 receiver.skip(body);
-                yield tooLong(most);
+                yield tooLong(declaredLength);
             }
         };
     }

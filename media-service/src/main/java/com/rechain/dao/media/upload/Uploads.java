@@ -85,7 +85,7 @@ class Uploads {
                 FileHash.of(spaceId == null ? received.uploaderId() : spaceId, received.path());
         Optional<MediaFile> present = files.find(hash);
         if (present.isPresent()
-                && (isBanned(present.get()) || files.keep(hash, received.uploaderId()))) {
+                && (isRemovedOrHidden(present.get()) || files.keep(hash, received.uploaderId()))) {
             return present(present.get());
         }
         Optional<Problem> refusal =
@@ -166,10 +166,10 @@ class Uploads {
     }
 
     private static UploadOutcome present(MediaFile file) {
-        return isBanned(file) ? new Refused(UploadProblems.removed()) : new Present(file);
+        return isRemovedOrHidden(file) ? new Refused(UploadProblems.removed()) : new Present(file);
     }
 
-    private static boolean isBanned(MediaFile file) {
+    private static boolean isRemovedOrHidden(MediaFile file) {
         return file.state() != FileState.AVAILABLE;
     }
 }

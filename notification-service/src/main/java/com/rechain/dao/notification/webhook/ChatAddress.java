@@ -8,7 +8,7 @@ public final class ChatAddress {
     private static final int VISIBLE_CHARACTERS = 4;
 
     /** A shorter secret is masked completely. */
-    private static final int LONG_SECRET = 40;
+    private static final int MIN_LENGTH_TO_SHOW_END = 40;
 
     /** A response counts as leaking the secret if it has this many of its characters in a row. */
     private static final int MIN_QUOTE_LENGTH = 10;
@@ -19,7 +19,7 @@ public final class ChatAddress {
     static String masked(String url) {
         String secret = secret(url);
         String end =
-                secret.length() < LONG_SECRET
+                secret.length() < MIN_LENGTH_TO_SHOW_END
                         ? ""
                         : secret.substring(secret.length() - VISIBLE_CHARACTERS)
                                 .replaceAll("[^\\w-]", "*");

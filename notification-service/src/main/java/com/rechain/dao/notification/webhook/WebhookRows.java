@@ -93,7 +93,7 @@ final class WebhookRows {
         return Sql.of(SWITCH_OFF).with(id, version).update(connection);
     }
 
-    static int hold(Connection connection, UUID id, long version, Instant until)
+    static int delayDeliveries(Connection connection, UUID id, long version, Instant until)
             throws SQLException {
         return Sql.of(HOLD).with(until, id, version, until).update(connection);
     }

@@ -61,7 +61,7 @@ public class Webhooks {
             WebhookRows.add(connection, webhook, request.newChatUrl(defaults));
             return webhook;
         });
-        return announceStored(webhook);
+        return fireIfActiveChat(webhook);
     }
 
     @Transactional
@@ -85,7 +85,7 @@ public class Webhooks {
         WebhookView wanted = request.applyTo(before, before.version() + 1);
         return primary.call(connection ->
                 WebhookRows.change(connection, wanted, request.newChatUrl(before)))
-                ? announceStored(wanted)
+                ? fireIfActiveChat(wanted)
                 : new WebhookOutcome.Stale();
     }
 
@@ -103,8 +103,8 @@ public class Webhooks {
 
     /** Delays all deliveries of a webhook, unless it has changed since that version. */
     @Transactional(Transactional.TxType.MANDATORY)
-    public void hold(UUID id, long version, Instant until) {
-        primary.call(connection -> WebhookRows.hold(connection, id, version, until));
+    public void delayDeliveries(UUID id, long version, Instant until) {
+        primary.call(connection -> WebhookRows.delayDeliveries(connection, id, version, until));
     }
 
     /** Removes a webhook with its deliveries. Returns false if there is none. */
@@ -113,7 +113,7 @@ public class Webhooks {
         return primary.call(connection -> WebhookRows.remove(connection, spaceId, id));
     }
 
-    private WebhookOutcome announceStored(WebhookView webhook) {
+    private WebhookOutcome fireIfActiveChat(WebhookView webhook) {
         if (webhook.format().isChat() && webhook.active()) {
             savedChats.fire(new ChatSaved(webhook.spaceId(), webhook.id()));
         }

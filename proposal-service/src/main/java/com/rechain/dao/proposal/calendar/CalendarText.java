@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Writes votes and meetings as an iCalendar object (RFC 5545). */
 public final class CalendarText {
-    private static final int LONGEST_LINE = 75;
+    private static final int MAX_LINE_BYTES = 75;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
@@ -116,7 +116,7 @@ public final class CalendarText {
         for (int i = 0; i < line.length(); i += Character.charCount(line.codePointAt(i))) {
             String character = Character.toString(line.codePointAt(i));
             int bytes = character.getBytes(UTF_8).length;
-            if (length + bytes > LONGEST_LINE) {
+            if (length + bytes > MAX_LINE_BYTES) {
                 text.append("\r\n ");
                 length = 1;
             }

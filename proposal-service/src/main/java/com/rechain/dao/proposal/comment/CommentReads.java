@@ -40,7 +40,7 @@ public class CommentReads {
     private static final Instant BEGINNING = Instant.parse("2000-01-01T00:00:00Z");
     private static final Instant END = Instant.parse("9000-01-01T00:00:00Z");
     private static final String TAG = "comments";
-    private static final int WARMED = 50;
+    private static final int PRELOADED_KEYS = 50;
 
     /** The default page size, and the size that the web app requests. */
     private static final Set<Integer> CACHED_SIZES = Set.of(PageLimit.DEFAULT, 50);
@@ -87,7 +87,7 @@ public class CommentReads {
                                 .purgingAtTheEdge(TAG)
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(PRELOADED_KEYS)
                                 .build());
     }
 
@@ -111,19 +111,19 @@ public class CommentReads {
         return firstPages.find(new Key(proposalId, limit)).orElseThrow();
     }
 
-    private Versioned<Optional<PreparedResponse>> load(Key key, long required) {
-        Versioned<CommentPage> page = page(key.proposalId(), key.limit(), null, required);
+    private Versioned<Optional<PreparedResponse>> load(Key key, long requiredMicros) {
+        Versioned<CommentPage> page = page(key.proposalId(), key.limit(), null, requiredMicros);
         return new Versioned<>(
                 page.version(),
                 Optional.of(responseCaches.forEveryone(PreparedResponse.EVERYWHERE, page.value())));
     }
 
     private Versioned<CommentPage> page(
-            UUID proposalId, int limit, @Nullable String cursor, long required) {
+            UUID proposalId, int limit, @Nullable String cursor, long requiredMicros) {
         Versioned<Page<CommentView>> page =
-                reads.read(required, connection -> read(connection, proposalId, limit, cursor));
+                reads.read(requiredMicros, connection -> read(connection, proposalId, limit, cursor));
         Versioned<DiscussionView> discussion =
-                reads.read(required, connection -> Discussions.find(connection, proposalId));
+                reads.read(requiredMicros, connection -> Discussions.find(connection, proposalId));
         return new Versioned<>(
                 Math.min(page.version(), discussion.version()),
                 new CommentPage(

@@ -62,12 +62,12 @@ public final class CommentRows {
     /**
      * Removes the text from the discussion.
      *
-     * @param kept whether moderators can still read it; otherwise earlier texts are removed too
+     * @param keepForModerators whether moderators can still read it; otherwise earlier texts are removed too
      */
     static int takeDown(
-            Connection connection, StoredComment comment, UUID by, boolean kept, Instant now)
+            Connection connection, StoredComment comment, UUID by, boolean keepForModerators, Instant now)
             throws SQLException {
-        if (kept) {
+        if (keepForModerators) {
             saveRevision(connection, comment);
         } else {
             Sql.of(ERASE).with(comment.id()).update(connection);

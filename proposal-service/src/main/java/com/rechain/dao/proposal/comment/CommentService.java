@@ -127,19 +127,19 @@ public class CommentService {
 
     private CommentOutcome takeDown(
             UUID spaceId, StoredComment comment, UUID callerId, boolean moderator) {
-        boolean own = comment.authorId().equals(callerId);
-        if (!moderator && !own) {
+        boolean isAuthor = comment.authorId().equals(callerId);
+        if (!moderator && !isAuthor) {
             return new CommentOutcome.NotAllowed();
         }
         if (comment.deletedAt() == null) {
             // Authors may erase their own text, unless it is hidden or has been reported.
-            boolean kept = !own || comment.hiddenAt() != null || isReported(comment);
+            boolean keepForModerators = !isAuthor || comment.hiddenAt() != null || isReported(comment);
             primary.call(connection ->
-                    CommentRows.takeDown(connection, comment, callerId, kept, clock.instant()));
-            if (!kept) {
+                    CommentRows.takeDown(connection, comment, callerId, keepForModerators, clock.instant()));
+            if (!keepForModerators) {
                 files.forget(comment.proposalId(), comment.id());
             }
-            if (!own) {
+            if (!isAuthor) {
                 primary.call(connection ->
                         CommentRows.settleReports(connection, comment.id(), clock.instant()));
                 log.add(

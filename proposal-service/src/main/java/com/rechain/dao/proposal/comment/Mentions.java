@@ -23,7 +23,7 @@ public final class Mentions {
     private static final int MAX_MENTIONS = 20;
     private static final Parser MARKDOWN = Parser.builder().build();
     // URLs, with or without a scheme, and the domains of mail addresses.
-    private static final Pattern ADDRESS =
+    private static final Pattern URL_OR_MAIL_DOMAIN =
             Pattern.compile(
                     "(?i)(?:(?:https?|ftp)://|www\\.|[a-z0-9]\\.[a-z]{2,24}/)[^\\s<]*"
                             + "|(?<=[\\p{L}\\p{N}.+-])@[a-z0-9-]+\\.[a-z]{2}");
@@ -40,7 +40,7 @@ public final class Mentions {
             return List.of();
         }
         // Replace each URL with "@ ", so that the text just before it cannot match as a mention.
-        return MENTION.matcher(ADDRESS.matcher(prose(markdown)).replaceAll("@ "))
+        return MENTION.matcher(URL_OR_MAIL_DOMAIN.matcher(prose(markdown)).replaceAll("@ "))
                 .results()
                 .map(mention -> mention.group(1).toLowerCase(Locale.ROOT))
                 .distinct()

@@ -104,7 +104,7 @@ public class MeetingCalls {
     /** Like {@link #admit}, but also refuses a closed space. For requests that add text. */
     public Call admitToOpen(UUID id) {
         Call call = admit(id);
-        spaces.closed(call.meeting().spaceId()).ifPresent(Refusals::refuse);
+        spaces.refusalIfClosed(call.meeting().spaceId()).ifPresent(Refusals::refuse);
         return call;
     }
 

@@ -41,7 +41,7 @@ public final class MeetingChange {
     private WeightScale scale;
     private @Nullable String cancelReason;
     private @Nullable Instant noticedEndsAt;
-    private boolean onlyVotes;
+    private boolean textsUnchanged;
 
     public MeetingChange(Meeting before, Instant now) {
         this.before = before;
@@ -71,7 +71,7 @@ public final class MeetingChange {
         long next = before.version() + 1;
         return meeting().equals(before)
                 ? Optional.empty()
-                : Optional.of(at(next, onlyVotes ? before.textVersion() : next));
+                : Optional.of(at(next, textsUnchanged ? before.textVersion() : next));
     }
 
     private Meeting at(long version, long textVersion) {
@@ -131,7 +131,7 @@ public final class MeetingChange {
         items.addAll(nextItems);
     }
 
-    public void notice(UUID by) {
+    public void markNoticeSent(UUID by) {
         state = MeetingState.NOTICED;
         noticedEndsAt = details.endsAt();
         steps.add(new MeetingStep(StepKind.NOTICE, now, by, null, officers));
@@ -159,7 +159,7 @@ public final class MeetingChange {
 
     public void resume(UUID by) {
         state = MeetingState.NOTICED;
-        step(StepKind.RESUMED, by, null);
+        addStep(StepKind.RESUMED, by, null);
     }
 
     /** Refuses the change if its caller has read another version. */
@@ -179,26 +179,26 @@ public final class MeetingChange {
 
     public void extend(Instant end, UUID by) {
         details = details.during(details.startsAt(), end);
-        step(StepKind.EXTENDED, by, null);
+        addStep(StepKind.EXTENDED, by, null);
     }
 
     public void end(UUID by) {
         state = MeetingState.ENDED;
-        step(StepKind.ENDED, by, null);
+        addStep(StepKind.ENDED, by, null);
     }
 
     public void finish(UUID by) {
         state = MeetingState.FINISHED;
-        step(StepKind.FINISHED, by, null);
+        addStep(StepKind.FINISHED, by, null);
     }
 
     public void cancel(String reason, UUID by) {
         state = MeetingState.CANCELED;
         cancelReason = reason;
-        step(StepKind.CANCELED, by, null);
+        addStep(StepKind.CANCELED, by, null);
     }
 
-    public void step(StepKind kind, @Nullable UUID by, @Nullable UUID subjectId) {
+    public void addStep(StepKind kind, @Nullable UUID by, @Nullable UUID subjectId) {
         steps.add(new MeetingStep(kind, now, by, subjectId, null));
     }
 
@@ -208,12 +208,12 @@ public final class MeetingChange {
 
     /** Marks this change as one that alters no text, so clients need not reload the meeting. */
     public void keepTextVersion() {
-        onlyVotes = true;
+        textsUnchanged = true;
     }
 
     public void add(MeetingItem item, UUID by) {
         items.add(item);
-        step(StepKind.ITEM_ADDED, by, item.id());
+        addStep(StepKind.ITEM_ADDED, by, item.id());
     }
 
     public void replace(MeetingItem next) {

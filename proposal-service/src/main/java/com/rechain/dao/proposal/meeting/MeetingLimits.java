@@ -21,7 +21,7 @@ public final class MeetingLimits {
     public static final int AMENDMENTS_OF_A_MEMBER = 10;
     public static final int MEETINGS_A_DAY = 20;
 
-    public static final int EXCLUDED = 200;
+    public static final int EXCLUDED_MEMBERS = 200;
 
     /** The limit for corrections, and separately for addenda. Each is mailed to all members. */
     public static final int CORRECTIONS_OR_ADDENDA = 10;

@@ -75,7 +75,7 @@ public final class Refusals {
     }
 
     /** Refuses if the text has changed since the caller read it. */
-    public static void requireSeen(MeetingText text, String seenHash) {
+    public static void requireTextUnchanged(MeetingText text, String seenHash) {
         if (!text.hash().equals(seenHash)) {
             refuse(
                     ProposalProblem.TEXT_CHANGED

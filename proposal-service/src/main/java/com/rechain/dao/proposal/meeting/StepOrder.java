@@ -37,35 +37,35 @@ public final class StepOrder {
         }
     }
 
-    public void requireAppointment() {
-        refuse(order.officers());
+    public void requireMayAppoint() {
+        refuseIfBreached(order.officers());
     }
 
-    public void requireAmendment(MeetingItem item) {
-        refuse(order.amended(item.id()));
+    public void requireMayAmend(MeetingItem item) {
+        refuseIfBreached(order.amended(item.id()));
     }
 
-    public void requireOpening(MeetingItem item, MeetingVote vote, boolean isOnAmendment) {
-        refuse(open(item, vote, isOnAmendment));
+    public void requireMayOpenVote(MeetingItem item, MeetingVote vote, boolean isOnAmendment) {
+        refuseIfBreached(open(item, vote, isOnAmendment));
     }
 
-    public void requireCorrection() {
-        refuse(order.corrected());
+    public void requireMayCorrect() {
+        refuseIfBreached(order.corrected());
     }
 
-    public void requireMinutes() {
-        refuse(order.minutes());
+    public void requireMayFinishMinutes() {
+        refuseIfBreached(order.minutes());
     }
 
     /** Replays an item's votes. Postal results count as undecrypted; voting-service checks that. */
     private void replay(MeetingItem item, boolean isPostal) {
-        Ending ofResult = isPostal ? Ending.SEALED : Ending.DECIDED;
+        Ending endingWithResult = isPostal ? Ending.SEALED : Ending.DECIDED;
         item.allVotes()
                 .sorted(Comparator.comparing(MeetingVote::openedAt))
                 .forEach(vote -> {
                     open(item, vote, !item.votes().contains(vote));
                     if (vote.outcome() != null) {
-                        Ending ending = vote.noBallots() && !isPostal ? Ending.EMPTY : ofResult;
+                        Ending ending = vote.noBallots() && !isPostal ? Ending.EMPTY : endingWithResult;
                         order.ended(
                                 vote.proposalId(),
                                 MeetingVote.CANCELED.equals(vote.outcome())
@@ -76,18 +76,18 @@ public final class StepOrder {
     }
 
     private Optional<Breach> open(MeetingItem item, MeetingVote vote, boolean isOnAmendment) {
-        Question ofItem =
+        Question itemQuestion =
                 vote.kind() == MeetingVote.VoteKind.SECOND_ROUND
                         ? Question.SECOND_ROUND
                         : Question.MOTION;
         return order.opened(
                 item.id(),
                 vote.proposalId(),
-                isOnAmendment ? Question.AMENDMENT : ofItem,
+                isOnAmendment ? Question.AMENDMENT : itemQuestion,
                 vote.heldAt() != null);
     }
 
-    private void refuse(Optional<Breach> breach) {
+    private void refuseIfBreached(Optional<Breach> breach) {
         breach.map(this::problem).ifPresent(Refusals::refuse);
     }
 

@@ -178,7 +178,7 @@ public abstract class PreparedProposal {
 
     private void freeze(Rules frozen, @Nullable FrozenSettings settings, Instant now) {
         require(ProposalStatus.DRAFT);
-        wording = wording.under(frozen.canonical());
+        wording = wording.withRules(frozen.canonical());
         rulesHash = frozen.hash();
         terms = settings;
         actionsHash = plan().isEmpty() ? null : plan().hash();
@@ -192,7 +192,7 @@ public abstract class PreparedProposal {
         wording = wording.during(start, end);
     }
 
-    void enter(ProposalStatus next) {
+    void setStatus(ProposalStatus next) {
         status = next;
     }
 

@@ -176,12 +176,12 @@ public class Proposal extends PreparedProposal {
      */
     public void conclude(ProposalOutcome certified, Instant certifiedAt, Instant now) {
         require(ProposalStatus.PUBLISHED);
-        enter(ProposalStatus.CONCLUDED);
+        setStatus(ProposalStatus.CONCLUDED);
         outcome = certified;
         FrozenSettings settings = terms();
         if (certified == ProposalOutcome.SUCCEEDED && !plan().isEmpty() && settings != null) {
-            enter(ProposalStatus.TIMELOCKED);
-            timelock = settings.lockedAt(certifiedAt);
+            setStatus(ProposalStatus.TIMELOCKED);
+            timelock = settings.timelockFrom(certifiedAt);
             lease = new ExecutionLease(timelock.eta(), null);
         }
         concludedAt = certifiedAt;
@@ -194,7 +194,7 @@ public class Proposal extends PreparedProposal {
             require(ProposalStatus.PUBLISHED);
             outcome = null;
         }
-        enter(ProposalStatus.CANCELED);
+        setStatus(ProposalStatus.CANCELED);
         cancellation = new Cancellation(now, by, reason);
         checkAgainAt(null, now);
     }
@@ -202,7 +202,7 @@ public class Proposal extends PreparedProposal {
     /** Vetoes the actions of a proposal that has succeeded. */
     public void veto(UUID by, String reason, Instant now) {
         require(ProposalStatus.TIMELOCKED);
-        enter(ProposalStatus.VETOED);
+        setStatus(ProposalStatus.VETOED);
         veto = new Cancellation(now, by, reason);
         checkAgainAt(null, now);
     }
@@ -223,14 +223,14 @@ public class Proposal extends PreparedProposal {
     /** Records that an action failed. It is retried only when an admin asks for it. */
     public void markActionFailed(Instant now) {
         requirePending();
-        enter(ProposalStatus.FALTERED);
+        setStatus(ProposalStatus.FALTERED);
         checkAgainAt(Objects.requireNonNull(timelock).expiresAt(), now);
     }
 
     /** Records that the last action is done. */
     public void markExecuted(Instant now) {
         requirePending();
-        enter(ProposalStatus.EXECUTED);
+        setStatus(ProposalStatus.EXECUTED);
         executedAt = now;
         checkAgainAt(null, now);
     }

@@ -190,7 +190,7 @@ public class ProposalReadResource {
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
         Optional<PreparedResponse> forEveryone =
-                proposals.openSpace(id).flatMap(_ -> texts.rules(id));
+                proposals.spaceIfPublic(id).flatMap(_ -> texts.rules(id));
         if (forEveryone.isPresent()) {
             PreparedResponse rules = forEveryone.get();
             return shared(id, rules, ifNoneMatch)
@@ -245,7 +245,7 @@ public class ProposalReadResource {
         // Signed-in callers may be the author, who sees more versions.
         if (cursor == null && size == PageLimit.DEFAULT && caller.userId().isEmpty()) {
             Optional<PreparedResponse> forEveryone =
-                    proposals.openSpace(id).flatMap(_ -> texts.versions(id));
+                    proposals.spaceIfPublic(id).flatMap(_ -> texts.versions(id));
             if (forEveryone.isPresent()) {
                 return shared(id, forEveryone.get(), ifNoneMatch).build();
             }

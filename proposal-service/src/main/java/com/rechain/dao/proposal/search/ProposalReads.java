@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 @Startup
 @ApplicationScoped
 public class ProposalReads {
-    private static final Duration ABSENT_FOR = Duration.ofSeconds(2);
-    private static final int WARMED = 200;
+    private static final Duration NOT_FOUND_TTL = Duration.ofSeconds(2);
+    private static final int PRELOADED_KEYS = 200;
 
     private final ResponseCache<UUID> proposals;
     private final ResponseCacheFactory responseCaches;
@@ -53,14 +53,14 @@ public class ProposalReads {
                                 .keyedBy("its id", UUID::fromString)
                                 .living(config.cache().ttl())
                                 .keptUnderLease()
-                                .absentFor(ABSENT_FOR)
+                                .absentFor(NOT_FOUND_TTL)
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(ProposalCacheTags::ofProposal)
                                 .purgingAtTheEdge(
                                         ProposalCacheTags.PROPOSAL, ProposalCacheTags.SPACE)
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(PRELOADED_KEYS)
                                 .build());
     }
 
@@ -90,7 +90,7 @@ public class ProposalReads {
     }
 
     /** The space of the proposal {@code id} if everyone may see it. */
-    public Optional<UUID> openSpace(UUID id) {
+    public Optional<UUID> spaceIfPublic(UUID id) {
         return find(id, null) instanceof ReadOutcome.Shared(PreparedResponse response)
                 ? Optional.of(response.scope())
                 : Optional.empty();
@@ -109,9 +109,9 @@ public class ProposalReads {
         };
     }
 
-    private Versioned<Optional<PreparedResponse>> load(UUID id, long required) {
+    private Versioned<Optional<PreparedResponse>> load(UUID id, long requiredMicros) {
         Versioned<Optional<ProposalRow>> row =
-                reads.read(required, connection -> ProposalRows.find(connection, id));
+                reads.read(requiredMicros, connection -> ProposalRows.find(connection, id));
         return new Versioned<>(
                 row.version(),
                 row.value()

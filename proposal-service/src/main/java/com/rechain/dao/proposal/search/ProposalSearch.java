@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 @Startup
 @ApplicationScoped
 public class ProposalSearch {
-    private static final int WARMED = 50;
+    private static final int PRELOADED_KEYS = 50;
 
     private final ResponseCache<ListKey> lists;
     private final ResponseCacheFactory responseCaches;
@@ -65,7 +65,7 @@ public class ProposalSearch {
                                 .purgingAtTheEdge(ProposalCacheTags.LISTS, ProposalCacheTags.SPACE)
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(PRELOADED_KEYS)
                                 .build());
     }
 
@@ -103,14 +103,14 @@ public class ProposalSearch {
                 : read(filter, freshness.required()).value();
     }
 
-    private Versioned<Optional<PreparedResponse>> load(ListKey key, long required) {
-        Versioned<PreparedResponse> response = read(key.filter(), required);
+    private Versioned<Optional<PreparedResponse>> load(ListKey key, long requiredMicros) {
+        Versioned<PreparedResponse> response = read(key.filter(), requiredMicros);
         return new Versioned<>(response.version(), Optional.of(response.value().compressed()));
     }
 
-    private Versioned<PreparedResponse> read(ProposalFilter filter, long required) {
+    private Versioned<PreparedResponse> read(ProposalFilter filter, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Found> found = reads.read(required, connection -> find(connection, filter, now));
+        Versioned<Found> found = reads.read(requiredMicros, connection -> find(connection, filter, now));
         if (found.value().outdated()) {
             found = reads.read(ReplicaReads.NEWEST, connection -> find(connection, filter, now));
         }
@@ -139,7 +139,7 @@ public class ProposalSearch {
         // its own rows.
         boolean omitsCurrent =
                 page.nextCursor() != null && rows.getLast().cursor().sort().isTemporary();
-        Instant latest =
+        Instant nextGlobalChange =
                 filter.state() == null && filter.stage() == null && !omitsCurrent
                         ? PreparedResponse.FOREVER
                         : NextStateChange.after(connection, now);
@@ -147,7 +147,7 @@ public class ProposalSearch {
                 page,
                 page.items().stream()
                         .flatMap(item -> ProposalState.nextChange(item.timeline(), now).stream())
-                        .reduce(latest, (a, b) -> a.isBefore(b) ? a : b),
+                        .reduce(nextGlobalChange, (a, b) -> a.isBefore(b) ? a : b),
                 rows.stream().anyMatch(ListRow::outdated));
     }
 }

@@ -68,17 +68,17 @@ public class PublicTextReads {
                         .upTo(config.cache().maximumBytes() / 2)
                         .taggedBy(ProposalCacheTags::ofProposal)
                         .purgingAtTheEdge(ProposalCacheTags.PROPOSAL, ProposalCacheTags.SPACE)
-                        .loadedBy((id, required) -> load(id, required, text))
+                        .loadedBy((id, requiredMicros) -> load(id, requiredMicros, text))
                         .oldWithoutPrimary()
                         .build());
     }
 
     private Versioned<Optional<PreparedResponse>> load(
             UUID id,
-            long required,
+            long requiredMicros,
             Function<ProposalRow, SqlFunction<Connection, PreparedResponse>> text) {
         return reads.read(
-                required,
+                requiredMicros,
                 connection -> {
                     Optional<ProposalRow> row =
                             ProposalRows.find(connection, id).filter(found -> !found.isDraft());

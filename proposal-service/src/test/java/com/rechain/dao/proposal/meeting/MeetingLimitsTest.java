@@ -74,10 +74,10 @@ class MeetingLimitsTest {
 
     @Test
     void theOrderOfTheVerifiersRefusesAnAmendmentAfterTheVote() {
-        new StepOrder(change.meeting()).requireAmendment(FEE);
+        new StepOrder(change.meeting()).requireMayAmend(FEE);
         vote(VoteKind.FIRST);
 
-        assertThatThrownBy(() -> new StepOrder(change.meeting()).requireAmendment(FEE))
+        assertThatThrownBy(() -> new StepOrder(change.meeting()).requireMayAmend(FEE))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         refusal -> assertThat(refusal.problem().code()).isEqualTo("item-voted"));

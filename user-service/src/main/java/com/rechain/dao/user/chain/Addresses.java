@@ -48,11 +48,11 @@ public final class Addresses {
             return Address.parse(text);
         }
         Long prefixChainId = CHAIN_IDS.get(prefixed.group(1).toLowerCase(Locale.ROOT));
-        boolean fits =
+        boolean prefixMatchesChain =
                 prefixChainId == null
                         ? !CHAIN_IDS.containsValue(chainId)
                         : prefixChainId == chainId;
-        return fits
+        return prefixMatchesChain
                 ? Address.parse(prefixed.group(2))
                 : Parsed.refused(
                         "",
@@ -67,15 +67,15 @@ public final class Addresses {
      * @throws ProblemException {@code malformed-request}
      */
     public static Address require(String field, String text) {
-        return accepted(field, Address.parse(text));
+        return addressOrThrow(field, Address.parse(text));
     }
 
     /** Parses an address that a person has pasted, which may have a chain prefix. */
     public static Address require(String field, String text, long chainId) {
-        return accepted(field, parse(text, chainId));
+        return addressOrThrow(field, parse(text, chainId));
     }
 
-    private static Address accepted(String field, Parsed<Address> parsed) {
+    private static Address addressOrThrow(String field, Parsed<Address> parsed) {
         return switch (parsed) {
             case Parsed.Accepted<Address>(Address address) -> address;
             case Parsed.Refused<Address>(List<Fault> faults) ->

@@ -67,13 +67,13 @@ public final class Chain {
         budgets.values().forEach(budget -> budget.nodes().close());
     }
 
-    private void recordCall(int node, boolean ok, Duration took) {
+    private void recordCall(int nodeIndex, boolean ok, Duration took) {
         metrics.timer(
                         "dao.chain.calls",
                         "chain",
                         Long.toString(id),
                         "node",
-                        Integer.toString(node + 1),
+                        Integer.toString(nodeIndex + 1),
                         "outcome",
                         ok ? "ok" : "failed")
                 .record(took);

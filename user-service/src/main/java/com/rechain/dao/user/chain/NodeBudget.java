@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param credits the remaining share, in the units of {@link #creditsFor}
  */
 public record NodeBudget(Nodes nodes, TokenBucket credits) {
-    private static final int PLAIN_CALL = 80;
+    private static final int CREDITS_PER_PLAIN_CALL = 80;
 
     /** The reason for calling nodes, with its percentage of the quota and its timeout. */
     public enum Purpose {
@@ -32,7 +32,7 @@ public record NodeBudget(Nodes nodes, TokenBucket credits) {
 
         TokenBucket shareOf(long callsPerDay) {
             return new TokenBucket(
-                    callsPerDay * PLAIN_CALL * percent / 100,
+                    callsPerDay * CREDITS_PER_PLAIN_CALL * percent / 100,
                     Duration.ofDays(1),
                     System.nanoTime());
         }
@@ -43,7 +43,7 @@ public record NodeBudget(Nodes nodes, TokenBucket credits) {
         return switch (method) {
             case "eth_getLogs" -> 255;
             case "eth_getBlockReceipts" -> 1_000;
-            default -> PLAIN_CALL;
+            default -> CREDITS_PER_PLAIN_CALL;
         };
     }
 

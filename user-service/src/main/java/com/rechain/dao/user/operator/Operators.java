@@ -98,7 +98,7 @@ public class Operators implements AccountClosingStep {
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
-        resign(accountId, callerId);
+        endAppointment(accountId, callerId);
         return new Dismissed();
     }
 
@@ -117,7 +117,7 @@ public class Operators implements AccountClosingStep {
     /** Ends the role and records the handle, so that its next owner does not become an operator. */
     @Override
     public void close(UUID accountId) {
-        resign(accountId, accountId);
+        endAppointment(accountId, accountId);
         rows.find(accountId)
                 .map(OperatorAccount::handle)
                 .filter(names.handles()::contains)
@@ -127,10 +127,10 @@ public class Operators implements AccountClosingStep {
     /** Ends the appointment permanently: restoring the account does not bring it back. */
     @Override
     public void suspend(UUID accountId) {
-        resign(accountId, null);
+        endAppointment(accountId, null);
     }
 
-    private void resign(UUID accountId, @Nullable UUID by) {
+    private void endAppointment(UUID accountId, @Nullable UUID by) {
         if (rows.dismiss(accountId)) {
             log.add(AuditKind.OPERATOR_DISMISSED, by, Subject.user(accountId), null);
         }

@@ -29,10 +29,10 @@ import java.util.UUID;
 @ApplicationScoped
 public class Boxes {
     // The estimated heap size of a box with its rules and choices.
-    private static final int BYTES = 4_096;
-    private static final long MAX_BYTES = 10_000 * BYTES;
-    private static final int WARMED = 200;
-    private static final long FROZEN = 1;
+    private static final int BYTES_PER_BOX = 4_096;
+    private static final long MAX_BYTES = 10_000 * BYTES_PER_BOX;
+    private static final int BOXES_TO_PRELOAD = 200;
+    private static final long FIXED_VERSION = 1;
 
     private final TieredCache<UUID, Box> cache;
     private final ReplicaReads replica;
@@ -57,12 +57,12 @@ public class Boxes {
                 caches.create(
                         CacheSpec.<UUID, Box>named("boxes")
                                 .keyedBy("a proposal's id", UUID::fromString)
-                                .holding("the frozen part of its box", BYTES)
+                                .holding("the frozen part of its box", BYTES_PER_BOX)
                                 .living(Duration.ofHours(1))
                                 .upTo(MAX_BYTES)
                                 .taggedBy(id -> List.of(tag(id)))
                                 .loadedBy((id, _) -> load(id))
-                                .warmed(WARMED)
+                                .warmed(BOXES_TO_PRELOAD)
                                 .build());
     }
 
@@ -77,7 +77,7 @@ public class Boxes {
 
     /** Caches a box that this instance has just stored. */
     public void keep(Box box) {
-        cache.keep(box.proposalId(), new Versioned<>(FROZEN, box));
+        cache.keep(box.proposalId(), new Versioned<>(FIXED_VERSION, box));
     }
 
     /** The box if it is in memory. Never blocks. */
@@ -109,7 +109,7 @@ public class Boxes {
                             .read(connection -> BoxRows.find(connection, proposalId))
                             .or(() -> create(proposalId));
         }
-        return new Versioned<>(found.isPresent() ? FROZEN : Loader.NOT_TO_BE_KEPT, found);
+        return new Versioned<>(found.isPresent() ? FIXED_VERSION : Loader.NOT_TO_BE_KEPT, found);
     }
 
     /** Creates the box before its event arrives, if proposal-service has published the proposal. */

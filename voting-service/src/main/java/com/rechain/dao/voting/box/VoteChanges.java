@@ -22,13 +22,13 @@ import org.jboss.logging.Logger;
 
 /**
  * Announces changed votes to all instances, over the Redis channel of the caches; {@link
- * CacheRegistry#observe} receives the messages. All ballots of a vote within {@link #PAUSE} share
+ * CacheRegistry#observe} receives the messages. All ballots of a vote within {@link #ANNOUNCE_INTERVAL} share
  * one message. While Redis is down, other instances learn of changes late.
  */
 @ApplicationScoped
 public class VoteChanges {
     private static final Logger LOG = Logger.getLogger(VoteChanges.class);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration ANNOUNCE_INTERVAL = Duration.ofMillis(200);
 
     private final Map<UUID, Long> unannounced = new ConcurrentHashMap<>();
 
@@ -55,7 +55,7 @@ public class VoteChanges {
 
     void start(@Observes StartupEvent event) {
         timer.scheduleWithFixedDelay(
-                this::announce, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+                this::announce, ANNOUNCE_INTERVAL.toMillis(), ANNOUNCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {

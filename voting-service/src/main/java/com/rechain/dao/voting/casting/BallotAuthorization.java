@@ -12,13 +12,13 @@ public interface BallotAuthorization {
      * Authorizes a ballot and stores it through {@link BallotService}. Never blocks.
      *
      * @param sender null if the request has no access token
-     * @param key the request's idempotency key, if it has one
+     * @param idempotencyKey the request's idempotency key, if it has one
      */
     CompletionStage<SubmitOutcome> submit(
-            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String key);
+            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String idempotencyKey);
 
     /** Whether the voter must first check in at the meeting. Used by previews; may block. */
-    default boolean isAbsent(SubmittedBallot cast) {
+    default boolean mustCheckIn(SubmittedBallot cast) {
         return false;
     }
 }

@@ -111,7 +111,7 @@ public record BallotRequest(
             errors.add(new FieldError("choice", "required", "Send a choice."));
         }
         String reason = reason(json.path("reason"), errors);
-        UUID giverId = giver(json.path("onBehalfOf"), errors);
+        UUID giverId = readOnBehalfOf(json.path("onBehalfOf"), errors);
         WalletFields wallet = WalletFields.read(json, errors);
         if (!errors.isEmpty()) {
             throw malformed(NOT_WELL_FORMED, errors);
@@ -190,7 +190,7 @@ public record BallotRequest(
         return Optional.empty();
     }
 
-    private static @Nullable UUID giver(JsonNode id, List<FieldError> errors) {
+    private static @Nullable UUID readOnBehalfOf(JsonNode id, List<FieldError> errors) {
         if (id.isMissingNode() || id.isNull()) {
             return null;
         }
@@ -212,12 +212,12 @@ public record BallotRequest(
             return null;
         }
         String text = WrittenText.clean(reason.textValue());
-        REASON.check("reason", text).map(BallotRequest::named).ifPresent(errors::add);
+        REASON.check("reason", text).map(BallotRequest::withApiRuleName).ifPresent(errors::add);
         return text;
     }
 
     /** Translates the name of a broken text rule into the name that this API uses. */
-    private static FieldError named(FieldError flaw) {
+    private static FieldError withApiRuleName(FieldError flaw) {
         String rule = flaw.rule().equals("length") ? "max-length" : "unicode";
         return new FieldError(flaw.field(), rule, flaw.message());
     }

@@ -57,7 +57,7 @@ public class BallotService {
     private static final String OPERATION = "PUT ballot";
 
     private final InviteeBallotWriter writer;
-    private final SecretBallotCheck secrets;
+    private final SecretBallotCheck secretBallotCheck;
     private final PerKind<BallotAuthorization> authorizations;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
@@ -71,7 +71,7 @@ public class BallotService {
 
     BallotService(
             InviteeBallotWriter writer,
-            SecretBallotCheck secrets,
+            SecretBallotCheck secretBallotCheck,
             Instance<BallotAuthorization> authorizations,
             TallyAnnouncer announcer,
             VoteChanges changes,
@@ -85,7 +85,7 @@ public class BallotService {
         this.outbox = outbox;
         this.writes = writes;
         this.writer = writer;
-        this.secrets = secrets;
+        this.secretBallotCheck = secretBallotCheck;
         this.authorizations = new PerKind<>(authorizations, this::submitOrdinary);
         this.announcer = announcer;
         this.changes = changes;
@@ -153,7 +153,7 @@ public class BallotService {
                 yield new Parsed.Accepted<>(
                         giverId == null
                                 ? cast(box, voterId, choice, request.reason(), key)
-                                : castFor(
+                                : asProxyBallot(
                                         giverId,
                                         cast(box, voterId, choice, request.reason(), key)));
             }
@@ -167,7 +167,7 @@ public class BallotService {
     }
 
     private CompletionStage<SubmitOutcome> submitSecret(SubmittedBallot cast, String text) {
-        return secrets.check(cast, text)
+        return secretBallotCheck.check(cast, text)
                 .thenCompose(outcome ->
                         switch (outcome) {
                             case CheckOutcome.Valid _ -> write(cast);
@@ -195,7 +195,7 @@ public class BallotService {
     private SubmitOutcome announceIfStored(Box box, CastResponse response) {
         if (response.outcome() instanceof Accepted || response.outcome() instanceof Replaced) {
             if (!box.rules().isSecret()) {
-                secrets.noteOpenBallot();
+                secretBallotCheck.noteOpenBallot();
             }
             outbox.notifyInserted();
             announcer.tallyChanged(box.proposalId());
@@ -225,7 +225,7 @@ public class BallotService {
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), null);
                 yield new PreviewOutcome.Previewed(
-                        authorizations.of(box.kind()).isAbsent(cast)
+                        authorizations.of(box.kind()).mustCheckIn(cast)
                                 ? BallotPreview.notPresent(choice)
                                 : BallotPreview.of(choice, forecast(cast)));
             }
@@ -272,7 +272,7 @@ public class BallotService {
      * stored under that member, and its hash names the holder, so neither can replay the other's
      * request.
      */
-    private static SubmittedBallot castFor(UUID giverId, SubmittedBallot own) {
+    private static SubmittedBallot asProxyBallot(UUID giverId, SubmittedBallot own) {
         KeyedRequest keyed = own.request();
         return own.forGiver(
                 giverId,

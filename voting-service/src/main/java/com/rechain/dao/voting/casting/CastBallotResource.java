@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "votes")
 @Produces(MediaType.APPLICATION_JSON)
 public class CastBallotResource {
-    private static final String SIGNATURE = "The signature of the receipt, by a key of /log/keys";
+    private static final String SIGNATURE_DESCRIPTION = "The signature of the receipt, by a key of /log/keys";
 
     private final BoxAccess boxes;
     private final BallotService ballots;
@@ -91,7 +91,7 @@ public class CastBallotResource {
             headers = {
                 @Header(
                         name = BallotResponses.SIGNATURE_HEADER,
-                        description = SIGNATURE,
+                        description = SIGNATURE_DESCRIPTION,
                         schema = @Schema(type = SchemaType.STRING)),
                 @Header(
                         name = BallotResponses.FINGERPRINT_HEADER,
@@ -106,7 +106,7 @@ public class CastBallotResource {
             headers = {
                 @Header(
                         name = BallotResponses.SIGNATURE_HEADER,
-                        description = SIGNATURE,
+                        description = SIGNATURE_DESCRIPTION,
                         schema = @Schema(type = SchemaType.STRING)),
                 @Header(
                         name = BallotResponses.FINGERPRINT_HEADER,

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public class LogReads {
     private final PrimaryFirstReads primaryFirst;
     private final ReplicaReads replica;
-    private volatile @Nullable Instant began;
+    private volatile @Nullable Instant logCreatedAt;
 
     LogReads(PrimaryFirstReads primaryFirst, ReplicaReads replica) {
         this.primaryFirst = primaryFirst;
@@ -50,10 +50,10 @@ public class LogReads {
 
     /** Whether the public log already existed at this time. */
     public boolean existedAt(Instant time) {
-        Instant known = began;
+        Instant known = logCreatedAt;
         if (known == null) {
             known = keys().stream().map(LogKeyRows.PublishedKey::since).findFirst().orElse(null);
-            began = known;
+            logCreatedAt = known;
         }
         return known != null && !time.isBefore(known);
     }

@@ -40,8 +40,8 @@ public class LogResource {
     public static final String TILES = "log-tiles";
 
     private static final String TEXT = "text/plain;charset=UTF-8";
-    private static final String BRIEFLY = "public, max-age=1";
-    private static final String FOR_EVER = "public, max-age=31536000, immutable";
+    private static final String CACHE_BRIEFLY = "public, max-age=1";
+    private static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
 
     private final LogReads log;
 
@@ -115,7 +115,7 @@ public class LogResource {
                         new LogKeys(
                                 ofReceipts.getOrDefault(false, List.of()),
                                 ofReceipts.getOrDefault(true, List.of())))
-                .header(HttpHeaders.CACHE_CONTROL, BRIEFLY)
+                .header(HttpHeaders.CACHE_CONTROL, CACHE_BRIEFLY)
                 .build();
     }
 
@@ -146,7 +146,7 @@ public class LogResource {
                                         Response.ok(bytes, MediaType.APPLICATION_OCTET_STREAM)
                                                 .header(
                                                         HttpHeaders.CACHE_CONTROL,
-                                                        tile.isFull() ? FOR_EVER : BRIEFLY)
+                                                        tile.isFull() ? CACHE_FOREVER : CACHE_BRIEFLY)
                                                 .header(ConditionalResponses.CACHE_TAG, TILES)
                                                 .build()))
                 .orElseGet(() -> notFound("The log has no such tile."));
@@ -184,7 +184,7 @@ public class LogResource {
     private static Response text(Optional<?> text, String ifMissing) {
         return text.map(found ->
                         Response.ok(found.toString(), TEXT)
-                                .header(HttpHeaders.CACHE_CONTROL, BRIEFLY)
+                                .header(HttpHeaders.CACHE_CONTROL, CACHE_BRIEFLY)
                                 .build())
                 .orElseGet(() -> notFound(ifMissing));
     }

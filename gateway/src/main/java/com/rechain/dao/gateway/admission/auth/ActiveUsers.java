@@ -10,7 +10,7 @@ import java.util.UUID;
 
 /** Counts the users who have a valid access token, each of them once. Thread-safe. */
 final class ActiveUsers {
-    private final Cache<UUID, Instant> signedIn;
+    private final Cache<UUID, Instant> tokenExpiryByUser;
     private final Clock clock;
 
     /**
@@ -18,7 +18,7 @@ final class ActiveUsers {
      */
     ActiveUsers(int max, Clock clock) {
         this.clock = clock;
-        this.signedIn =
+        this.tokenExpiryByUser =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
                         .maximumSize(max)
@@ -30,14 +30,14 @@ final class ActiveUsers {
     /** Records that {@code user} sent an access token that is valid until {@code end}. */
     void recordSeen(UUID user, Instant end) {
         // Most requests repeat a known token, and a read is cheaper than a write.
-        if (!end.equals(signedIn.getIfPresent(user))) {
-            signedIn.put(user, end);
+        if (!end.equals(tokenExpiryByUser.getIfPresent(user))) {
+            tokenExpiryByUser.put(user, end);
         }
     }
 
     int count() {
-        signedIn.cleanUp();
-        return Math.toIntExact(signedIn.estimatedSize());
+        tokenExpiryByUser.cleanUp();
+        return Math.toIntExact(tokenExpiryByUser.estimatedSize());
     }
 
     private Duration timeUntil(Instant end) {

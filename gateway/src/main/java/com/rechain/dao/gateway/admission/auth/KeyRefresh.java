@@ -35,9 +35,9 @@ public final class KeyRefresh {
     private final PublishedKeys keys;
     private final AuthConfig config;
     private final HttpClient http;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger roundRobinIndex = new AtomicInteger();
     private final AtomicLong lastUnknownKeyRefresh;
-    private final Set<Instance> refusing = ConcurrentHashMap.newKeySet();
+    private final Set<Instance> failedInstances = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private volatile boolean failing;
 
@@ -90,7 +90,7 @@ public final class KeyRefresh {
 
     private Future<Void> refresh() {
         Instance instance =
-                upstreams.of(Service.USER).roundRobin(turn.getAndIncrement()).orElse(null);
+                upstreams.of(Service.USER).roundRobin(roundRobinIndex.getAndIncrement()).orElse(null);
         if (instance == null) {
             return Future.succeededFuture();
         }
@@ -107,19 +107,19 @@ public final class KeyRefresh {
                 .compose(this::replace)
                 .onSuccess(_ -> failing = false)
                 .onFailure(failure -> warn(instance, failure))
-                .onFailure(failure -> noteRefusal(instance, failure));
+                .onFailure(failure -> recordFailedInstance(instance, failure));
     }
 
     /**
      * Stops waiting for the first keys once every user-service instance has failed with an error.
      * Timeouts do not count, because a slow instance may still answer.
      */
-    private void noteRefusal(Instance instance, Throwable failure) {
+    private void recordFailedInstance(Instance instance, Throwable failure) {
         boolean slow =
                 failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;
         if (keys.awaited() && !slow) {
-            refusing.add(instance);
-            if (refusing.containsAll(upstreams.of(Service.USER).instances())) {
+            failedInstances.add(instance);
+            if (failedInstances.containsAll(upstreams.of(Service.USER).instances())) {
                 keys.stopWaiting();
             }
         }

@@ -23,14 +23,14 @@ public final class UserServiceSessions implements EndedSessionsSource {
 
     private final Upstreams upstreams;
     private final Optional<EndedSessionsClient> client;
-    private int turn;
+    private int roundRobinIndex;
 
     public UserServiceSessions(Upstreams upstreams, AuthConfig config) {
         this.upstreams = upstreams;
         this.client =
                 config.internalSecret()
                         .filter(secret -> !secret.isBlank())
-                        .map(secret -> new EndedSessionsClient(this::next, secret, true));
+                        .map(secret -> new EndedSessionsClient(this::nextInstanceUrl, secret, true));
     }
 
     @Override
@@ -46,8 +46,8 @@ public final class UserServiceSessions implements EndedSessionsSource {
         client.ifPresent(EndedSessionsClient::close);
     }
 
-    private URI next() {
-        Instance instance = upstreams.of(Service.USER).roundRobin(turn++).orElseThrow();
+    private URI nextInstanceUrl() {
+        Instance instance = upstreams.of(Service.USER).roundRobin(roundRobinIndex++).orElseThrow();
         String host = instance.address().host();
         return URI.create(
                 "http://%s:%d"

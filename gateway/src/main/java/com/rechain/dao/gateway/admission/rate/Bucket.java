@@ -9,17 +9,17 @@ import java.time.Duration;
  */
 final class Bucket {
     /** Usage is reported to the other gateways after every twentieth of the quota. */
-    private static final int SHARED_IN_PARTS = 20;
+    private static final int REPORTS_PER_QUOTA = 20;
 
     private final TokenBucket tokens;
     private final long window;
-    private long unshared;
-    private long quietUntil;
+    private long unreportedRequests;
+    private long refusalWindowEndNanos;
 
     Bucket(long quota, Duration window, long now) {
         this.tokens = new TokenBucket(quota, window, now);
         this.window = window.toNanos();
-        this.quietUntil = now;
+        this.refusalWindowEndNanos = now;
     }
 
     TokenBucket tokens() {
@@ -29,18 +29,18 @@ final class Bucket {
     /** Counts a request. Returns how many to report to other gateways now; usually 0. */
     synchronized long take(long now) {
         tokens.debit(1, now);
-        unshared++;
-        long due = unshared >= tokens.capacity() / SHARED_IN_PARTS ? unshared : 0;
-        unshared -= due;
+        unreportedRequests++;
+        long due = unreportedRequests >= tokens.capacity() / REPORTS_PER_QUOTA ? unreportedRequests : 0;
+        unreportedRequests -= due;
         return due;
     }
 
     /** Notes a refusal. Returns whether it is the first of its window. */
     synchronized boolean noteRefusal(long now) {
-        if (now - quietUntil < 0) {
+        if (now - refusalWindowEndNanos < 0) {
             return false;
         }
-        quietUntil = now + window;
+        refusalWindowEndNanos = now + window;
         return true;
     }
 }

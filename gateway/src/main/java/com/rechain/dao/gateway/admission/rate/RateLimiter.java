@@ -142,7 +142,7 @@ public final class RateLimiter {
             forwardAndRelease(call, account, forward);
             return;
         }
-        long deadline =
+        long timeoutTimer =
                 call.vertx()
                         .setTimer(
                                 longestWaitMillis,
@@ -151,7 +151,7 @@ public final class RateLimiter {
                                         refuseToWait(call, kind);
                                     }
                                 });
-        call.end().always(() -> call.vertx().cancelTimer(deadline));
+        call.end().always(() -> call.vertx().cancelTimer(timeoutTimer));
         call.end().ifCutOff(() -> concurrencyLimit.withdraw(account, onAdmitted));
     }
 
@@ -212,8 +212,8 @@ public final class RateLimiter {
     private void refuse(Call call, Refusal refusal) {
         Key key = refusal.key();
         String name = key.kind().label() + "-per-" + key.scope().label();
-        long window = key.kind().window().toSeconds();
-        long wait = refusal.delay().plusSeconds(1).minusNanos(1).toSeconds();
+        long windowSeconds = key.kind().window().toSeconds();
+        long retryAfterSeconds = refusal.delay().plusSeconds(1).minusNanos(1).toSeconds();
         refusals(key.kind(), key.scope()).increment();
         if (refusal.isFirst()) {
             LOG.warnf("%s is over the limit %s; further requests get 429", key.caller(), name);
@@ -221,19 +221,19 @@ public final class RateLimiter {
         call.response()
                 .putHeader(
                         "RateLimit-Policy",
-                        "\"" + name + "\";q=" + refusal.quota() + ";w=" + window)
-                .putHeader("RateLimit", "\"" + name + "\";r=0;t=" + wait);
+                        "\"" + name + "\";q=" + refusal.quota() + ";w=" + windowSeconds)
+                .putHeader("RateLimit", "\"" + name + "\";r=0;t=" + retryAfterSeconds);
         String detail =
                 String.format(
                         Locale.ROOT,
                         "The limit %s allows %,d requests in %d seconds. Nothing was changed. Try again in %d s.",
                         name,
                         refusal.quota(),
-                        window,
-                        wait);
+                        windowSeconds,
+                        retryAfterSeconds);
         GatewayResponses.sendProblemAfterBody(
                 call,
-                GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(wait)));
+                GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(retryAfterSeconds)));
     }
 
     private Counter refusals(RequestKind kind, Scope scope) {

@@ -23,7 +23,7 @@ final class RefusedSignatures {
 
     private static final int MAX_SENDERS = 20_000;
 
-    private final Cache<UUID, Boolean> senders =
+    private final Cache<UUID, Boolean> accountsWithRefusals =
             Caffeine.newBuilder()
                     .maximumSize(MAX_SENDERS)
                     .expireAfterWrite(Duration.ofMinutes(10))
@@ -39,7 +39,7 @@ final class RefusedSignatures {
 
     /** Returns a refusal if over the limit. Otherwise returns null and watches the response. */
     @Nullable Refusal admit(Call call, @Nullable VerifiedToken token) {
-        boolean isLimited = token == null || senders.getIfPresent(token.userId()) != null;
+        boolean isLimited = token == null || accountsWithRefusals.getIfPresent(token.userId()) != null;
         Refusal refusal = isLimited ? buckets.peek(key(call)) : null;
         if (refusal == null) {
             call.end()
@@ -57,7 +57,7 @@ final class RefusedSignatures {
     private void count(Call call, @Nullable VerifiedToken token) {
         buckets.debit(key(call));
         if (token != null) {
-            senders.put(token.userId(), true);
+            accountsWithRefusals.put(token.userId(), true);
         }
     }
 

@@ -26,7 +26,7 @@ enum RequestKind {
     /** Founding a space. */
     SPACES;
 
-    private static final Pattern POST =
+    private static final Pattern POSTS_PATH =
             Pattern.compile(
                     "/api/v1/proposals(/[^/]+/(publish|comments(/[^/]+)?))?/?"
                             + "|/api/v1/meetings(/[^/]+/(notice|items|amendments(/[^/]+)?))?/?");
@@ -34,7 +34,7 @@ enum RequestKind {
     private static final Pattern READ_BY_POST =
             Pattern.compile(
                     "/api/v1/(uploads/addresses|proposals/[^/]+/ballot/(preview|typed-data))/?");
-    private static final Set<String> LINKS =
+    private static final Set<String> MAILED_LINK_ROUTES =
             Set.of("/api/v1/ballot-links", "/api/v1/meeting-links");
     private static final Pattern SEARCH = Pattern.compile("[?&;](q|%71)=");
 
@@ -52,7 +52,7 @@ enum RequestKind {
         if (route.traffic() == Traffic.BULK) {
             return FILES;
         }
-        if (LINKS.contains(route.template())) {
+        if (MAILED_LINK_ROUTES.contains(route.template())) {
             return null;
         }
         if (route.priority() == Priority.VOTE
@@ -89,7 +89,7 @@ enum RequestKind {
     }
 
     private static RequestKind ofWrite(HttpMethod method, String path) {
-        if (method != HttpMethod.DELETE && POST.matcher(path).matches()) {
+        if (method != HttpMethod.DELETE && POSTS_PATH.matcher(path).matches()) {
             return POSTS;
         }
         if (SPACE.matcher(path).matches()) {

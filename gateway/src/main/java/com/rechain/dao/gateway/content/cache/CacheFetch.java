@@ -116,7 +116,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
             Freshness found = Freshness.of(status, received.headers(), cache.config());
             freshness = found;
             response = received;
-            if (found == null || announcesTooMuch(received.headers())) {
+            if (found == null || declaresTooLargeBody(received.headers())) {
                 relayUncached(status < 500, received::relayTo, received::cancel);
             } else {
                 received.collect(cache.largestBody(), this);
@@ -236,7 +236,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         return previous != null && cache.isUsableOnError(previous);
     }
 
-    private boolean announcesTooMuch(MultiMap headers) {
+    private boolean declaresTooLargeBody(MultiMap headers) {
         String length = headers.get(HttpHeaders.CONTENT_LENGTH);
         return length != null
                 && (length.length() > 9 || Integer.parseInt(length) > cache.largestBody());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param onError until when it may be sent instead of an error
  */
 record Freshness(long age, long fresh, long stale, long onError) {
-    private static final int SECOND = 1_000;
+    private static final int MILLIS_PER_SECOND = 1_000;
     private static final Duration LONGEST_IMMUTABLE = Duration.ofDays(365);
     private static final Set<String> ALLOWED_VARY_HEADERS =
             Set.of("accept-encoding", "authorization", "freshness-token", "cookie", "origin");
@@ -29,13 +29,13 @@ record Freshness(long age, long fresh, long stale, long onError) {
 
     /** The lifetime of a response; null if it must not be stored. */
     static @Nullable Freshness of(int status, MultiMap headers, CacheConfig config) {
-        boolean negative = status == 404 || status == 410;
-        if (status != 200 && !negative
+        boolean notFound = status == 404 || status == 410;
+        if (status != 200 && !notFound
                 || headers.contains(HttpHeaders.SET_COOKIE)
                 || !variesOnlyByKey(headers.getAll(HttpHeaders.VARY))) {
             return null;
         }
-        return read(headers, negative, config);
+        return read(headers, notFound, config);
     }
 
     /** The age at which the response can no longer be used at all. */
@@ -44,29 +44,29 @@ record Freshness(long age, long fresh, long stale, long onError) {
     }
 
     private static @Nullable Freshness read(
-            MultiMap headers, boolean negative, CacheConfig config) {
+            MultiMap headers, boolean notFound, CacheConfig config) {
         Directives directives = Directives.of(headers.getAll(HttpHeaders.CACHE_CONTROL));
         if (!directives.isPublic || directives.forbidden) {
             return null;
         }
-        Duration ofContent = directives.immutable ? LONGEST_IMMUTABLE : config.longestFresh();
-        Duration longest = negative ? config.longestNegative() : ofContent;
+        Duration maxForContent = directives.immutable ? LONGEST_IMMUTABLE : config.longestFresh();
+        Duration longest = notFound ? config.longestNegative() : maxForContent;
         long fresh =
-                millis(directives.shared >= 0 ? directives.shared : directives.maxAge, longest);
-        boolean neverStale = negative || directives.mustRevalidate;
+                millis(directives.sharedMaxAge >= 0 ? directives.sharedMaxAge : directives.maxAge, longest);
+        boolean neverStale = notFound || directives.mustRevalidate;
         long stale =
                 neverStale
                         ? fresh
                         : fresh + millis(directives.whileRevalidate, config.longestStale());
         long onError =
                 neverStale ? fresh : fresh + millis(directives.ifError, config.longestOnError());
-        long age = seconds(headers.get(HttpHeaders.AGE)) * SECOND;
+        long age = seconds(headers.get(HttpHeaders.AGE)) * MILLIS_PER_SECOND;
         Freshness freshness = new Freshness(Math.max(0, age), fresh, stale, onError);
         return freshness.life() > freshness.age ? freshness : null;
     }
 
     private static long millis(long seconds, Duration max) {
-        return Math.min(Math.max(0, seconds) * SECOND, max.toMillis());
+        return Math.min(Math.max(0, seconds) * MILLIS_PER_SECOND, max.toMillis());
     }
 
     private static boolean variesOnlyByKey(List<String> fields) {
@@ -100,7 +100,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
         private boolean immutable;
         private boolean forbidden;
         private boolean mustRevalidate;
-        private long shared = -1;
+        private long sharedMaxAge = -1;
         private long maxAge = -1;
         private long whileRevalidate = -1;
         private long ifError = -1;
@@ -124,7 +124,7 @@ record Freshness(long age, long fresh, long stale, long onError) {
                 case "immutable" -> immutable = true;
                 case "must-revalidate", "proxy-revalidate" -> mustRevalidate = true;
                 case "s-maxage" -> {
-                    shared = first(shared, value);
+                    sharedMaxAge = first(sharedMaxAge, value);
                     // For a shared cache it implies proxy-revalidate (RFC 9111, 5.2.2.10).
                     mustRevalidate = true;
                 }

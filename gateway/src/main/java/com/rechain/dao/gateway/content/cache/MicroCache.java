@@ -229,8 +229,8 @@ public final class MicroCache implements PurgeTarget {
         long now = System.nanoTime();
         CharSequence field =
                 result == CacheResult.STALE || result == CacheResult.STAND_IN
-                        ? result.field(response.secondsStale(now))
-                        : result.field();
+                        ? result.headerValue(response.secondsStale(now))
+                        : result.headerValue();
         PreparedResponses.write(call, response, field, now);
     }
 
@@ -241,7 +241,7 @@ public final class MicroCache implements PurgeTarget {
 
     private void recordResult(Call call, Route route, CacheResult result) {
         metrics.count(route, result);
-        call.response().headers().set(PreparedResponses.CACHE_STATUS, result.field());
+        call.response().headers().set(PreparedResponses.CACHE_STATUS, result.headerValue());
     }
 
     private long bytes() {

@@ -119,8 +119,8 @@ public final class CombinedOpenApi {
             for (Map.Entry<String, JsonNode> one : kind.getValue().properties()) {
                 JsonNode present = components.path(kind.getKey()).path(one.getKey());
                 if (!present.isMissingNode() && !present.equals(one.getValue())) {
-                    String place = "#/components/" + kind.getKey() + "/";
-                    renamings.put(place + one.getKey(), place + prefix(service) + one.getKey());
+                    String referencePrefix = "#/components/" + kind.getKey() + "/";
+                    renamings.put(referencePrefix + one.getKey(), referencePrefix + prefix(service) + one.getKey());
                 }
             }
         }

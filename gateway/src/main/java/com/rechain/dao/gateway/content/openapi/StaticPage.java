@@ -22,14 +22,14 @@ final class StaticPage implements LocalPage {
 
     private final String type;
     private final byte[] content;
-    private final String tag;
+    private final String etag;
     private final @Nullable String policy;
 
     private StaticPage(String type, byte[] content, @Nullable String policy) {
         this.type = type;
         this.content = content;
         this.policy = policy;
-        this.tag = '"' + sha256(content) + '"';
+        this.etag = '"' + sha256(content) + '"';
     }
 
     /** Creates a page for API clients, without a content security policy. */
@@ -45,13 +45,13 @@ final class StaticPage implements LocalPage {
     @Override
     public void respond(Call call) {
         MultiMap headers = call.response().headers();
-        headers.set(HttpHeaders.ETAG, tag);
+        headers.set(HttpHeaders.ETAG, etag);
         headers.set(HttpHeaders.CACHE_CONTROL, "no-cache");
         if (policy != null) {
             headers.set(POLICY, policy);
         }
         String ifNoneMatch = call.request().getHeader(HttpHeaders.IF_NONE_MATCH);
-        if (IfNoneMatch.matches(ifNoneMatch, tag)) {
+        if (IfNoneMatch.matches(ifNoneMatch, etag)) {
             GatewayResponses.send(call, 304, new byte[0]);
         } else {
             headers.set(HttpHeaders.CONTENT_TYPE, type);

@@ -47,7 +47,7 @@ final class Names {
                     if (list.isEmpty()) {
                         page.body().addMissing(PartKind.PEOPLE);
                     } else {
-                        found.addAll(items(list.get()).values());
+                        found.addAll(profilesById(list.get()).values());
                         page.body().addList(PartKind.PEOPLE, found);
                     }
                 })
@@ -55,21 +55,21 @@ final class Names {
     }
 
     private static void cacheEachUser(PageRequest page, Part list, PartMemory.Source source) {
-        PartMark mark = source.mark();
-        items(list)
+        PartMark cacheRules = source.mark();
+        profilesById(list)
                 .forEach((id, json) -> {
-                    List<String> tags = mark.tags().stream().filter(t -> t.endsWith(id)).toList();
+                    List<String> tags = cacheRules.tags().stream().filter(t -> t.endsWith(id)).toList();
                     page.keep(
                             PartKind.PEOPLE.uri(id),
                             new Part(json, List.of(), List.of()),
                             new PartMemory.Source(
                                     source.service(),
                                     source.askedAt(),
-                                    new PartMark(mark.readers(), mark.millis(), false, tags)));
+                                    new PartMark(cacheRules.readers(), cacheRules.millis(), false, tags)));
                 });
     }
 
-    private static Map<String, byte[]> items(Part list) {
+    private static Map<String, byte[]> profilesById(Part list) {
         Map<String, byte[]> byId = new LinkedHashMap<>();
         try {
             for (JsonNode person : PartKind.JSON.readTree(list.json()).path("items")) {

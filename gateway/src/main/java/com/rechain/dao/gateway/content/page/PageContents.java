@@ -14,7 +14,7 @@ final class PageContents {
 
     private PageContents() {}
 
-    static Future<?> start(PageRequest page) {
+    static Future<?> loadStartPage(PageRequest page) {
         return Future.all(page.main(PartKind.VOTES, ""), page.addOptional(PartKind.MEETINGS, ""));
     }
 
@@ -22,11 +22,11 @@ final class PageContents {
         return page.main(PartKind.OVERVIEW, idOrSlug)
                 .compose(overview ->
                         Future.all(
-                                votes(page, overview.facts().getFirst()),
+                                addProposalsAndSummaries(page, overview.facts().getFirst()),
                                 page.addOptional(PartKind.MEETINGS, "")));
     }
 
-    private static Future<?> votes(PageRequest page, String spaceId) {
+    private static Future<?> addProposalsAndSummaries(PageRequest page, String spaceId) {
         return page.addOptional(PartKind.PROPOSALS, spaceId)
                 .compose(list ->
                         list.filter(found -> !found.facts().isEmpty())
@@ -41,15 +41,15 @@ final class PageContents {
         if (space != null) {
             return page.addOptional(PartKind.OVERVIEW, space)
                     .compose(_ -> page.main(PartKind.PROPOSAL, id))
-                    .compose(proposal -> commentsAndResult(page, id, proposal));
+                    .compose(proposal -> addCommentsAndResult(page, id, proposal));
         }
         return page.main(PartKind.PROPOSAL, id)
                 .compose(proposal ->
                         page.addOptional(PartKind.OVERVIEW, proposal.facts().getFirst())
-                                .compose(_ -> commentsAndResult(page, id, proposal)));
+                                .compose(_ -> addCommentsAndResult(page, id, proposal)));
     }
 
-    private static Future<?> commentsAndResult(PageRequest page, String id, Part proposal) {
+    private static Future<?> addCommentsAndResult(PageRequest page, String id, Part proposal) {
         String state = proposal.facts().get(1);
         return Future.all(
                 state.equals("DRAFT")

@@ -40,7 +40,7 @@ final class PageRequest {
         this.forwarder = forwarder;
         userId = token.userId();
         // API tokens and mailed links bypass the cache: the services decide what they may read.
-        usesCache = pages.hasMemory() && token.scope() == AccessScope.ALL;
+        usesCache = pages.isCacheEnabled() && token.scope() == AccessScope.ALL;
         freshnessTokens = String.join(",", call.request().headers().getAll(PartFetch.FRESHNESS));
     }
 
@@ -55,7 +55,7 @@ final class PageRequest {
 
     /** Adds a required part. If it fails, the caller has already been sent the error. */
     Future<Part> main(PartKind kind, String key) {
-        return add(kind, key, true).compose(PageRequest::present);
+        return add(kind, key, true).compose(PageRequest::orAbort);
     }
 
     /** Adds an optional part; the result is empty if the part is missing. */
@@ -157,7 +157,7 @@ final class PageRequest {
         return !overview.facts().get(2).isEmpty();
     }
 
-    private static Future<Part> present(Optional<Part> part) {
+    private static Future<Part> orAbort(Optional<Part> part) {
         return part.map(Future::succeededFuture)
                 .orElseGet(() -> Future.failedFuture(new Pages.Answered()));
     }

@@ -58,7 +58,7 @@ public final class Pages {
         partsFromCache = registry.counter("dao.gateway.page.parts", "from", "memory");
         partsFromService = registry.counter("dao.gateway.page.parts", "from", "service");
         Gauge.builder("dao.gateway.page.bytes", memory, PartMemory::bytes).register(registry);
-        Gauge.builder("dao.gateway.page.lease", changes, known -> known.areKnown() ? 1 : 0)
+        Gauge.builder("dao.gateway.page.lease", changes, known -> known.hasValidLeases() ? 1 : 0)
                 .strongReference(true)
                 .register(registry);
     }
@@ -92,16 +92,16 @@ public final class Pages {
                 query.contains("unread=true")
                         ? page.addOptional(PartKind.UNREAD, "")
                         : Future.succeededFuture();
-        Future.all(contents(call, route, page).compose(_ -> Names.addTo(page)), unread)
+        Future.all(loadParts(call, route, page).compose(_ -> Names.addTo(page)), unread)
                 .onSuccess(_ -> send(call, page))
                 .onFailure(cause -> fail(call, cause));
     }
 
-    private static Future<?> contents(Call call, Route route, PageRequest page) {
+    private static Future<?> loadParts(Call call, Route route, PageRequest page) {
         String path = call.request().path();
         String key = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         return switch (route.template().substring(PublicRoutes.PAGES.length())) {
-            case "start" -> PageContents.start(page);
+            case "start" -> PageContents.loadStartPage(page);
             case "spaces/*" ->
                     ID_OR_SLUG.matcher(key).matches()
                             ? PageContents.space(page, key)
@@ -143,7 +143,7 @@ public final class Pages {
         return Objects.requireNonNull(routes.find(address), address);
     }
 
-    boolean hasMemory() {
+    boolean isCacheEnabled() {
         return hasMemory;
     }
 

@@ -61,7 +61,7 @@ enum PartKind {
     Part read(byte[] json) throws IOException {
         return switch (this) {
             case VOTES, COMMENTS -> new Part(json, List.of(), authors(json));
-            case PROPOSALS -> new Part(json, votes(JSON.readTree(json)), authors(json));
+            case PROPOSALS -> new Part(json, idsWithAVote(JSON.readTree(json)), authors(json));
             case PROPOSAL -> new Part(json, values(json, "/spaceId", "/state"), authors(json));
             case OVERVIEW ->
                     new Part(
@@ -78,7 +78,7 @@ enum PartKind {
         return List.of(pointers).stream().map(pointer -> tree.at(pointer).asText("")).toList();
     }
 
-    private static List<String> votes(JsonNode list) {
+    private static List<String> idsWithAVote(JsonNode list) {
         return list.path("items")
                 .valueStream()
                 .filter(item -> !WITHOUT_A_VOTE.contains(item.path("state").asText()))

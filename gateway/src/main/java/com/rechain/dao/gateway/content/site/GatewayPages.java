@@ -16,14 +16,14 @@ public final class GatewayPages {
     private static final String START = "/";
     private static final String HTML = "text/html";
 
-    private final Map<String, LocalPage> forPrograms;
+    private final Map<String, LocalPage> pagesOutsideApp;
     private final WebApp app;
 
     /**
-     * @param forPrograms pages outside the web app, such as the API description, by path
+     * @param pagesOutsideApp pages outside the web app, such as the API description, by path
      */
-    public GatewayPages(Map<String, LocalPage> forPrograms, WebApp app) {
-        this.forPrograms = Map.copyOf(forPrograms);
+    public GatewayPages(Map<String, LocalPage> pagesOutsideApp, WebApp app) {
+        this.pagesOutsideApp = Map.copyOf(pagesOutsideApp);
         this.app = app;
     }
 
@@ -36,7 +36,7 @@ public final class GatewayPages {
     }
 
     @Nullable LocalPage find(String path, boolean isBrowser) {
-        LocalPage page = forPrograms.get(path);
+        LocalPage page = pagesOutsideApp.get(path);
         if (page != null && !(isBrowser && path.equals(START))) {
             return page;
         }
@@ -56,7 +56,7 @@ public final class GatewayPages {
         if (page == app.document()) {
             return START;
         }
-        return forPrograms.containsKey(request.path()) ? request.path() : "/assets/**";
+        return pagesOutsideApp.containsKey(request.path()) ? request.path() : "/assets/**";
     }
 
     /** Whether the path can be a page of the app. The edge proxy uses the same rule. */

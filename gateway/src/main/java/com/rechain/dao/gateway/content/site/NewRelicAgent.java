@@ -24,11 +24,11 @@ public final class NewRelicAgent {
     private static final String HOST = "https://js-agent.newrelic.com";
     private static final String HEAD_END = "</head>";
 
-    private final String beacon;
+    private final String beaconHost;
     private final Map<String, Object> settings;
 
-    private NewRelicAgent(String beacon, Map<String, Object> settings) {
-        this.beacon = beacon;
+    private NewRelicAgent(String beaconHost, Map<String, Object> settings) {
+        this.beaconHost = beaconHost;
         this.settings = settings;
     }
 
@@ -78,7 +78,7 @@ public final class NewRelicAgent {
 
     /** The directives that the agent adds to the content security policy. */
     String policy() {
-        return "; script-src 'self' %s; connect-src 'self' https://%s".formatted(HOST, beacon);
+        return "; script-src 'self' %s; connect-src 'self' https://%s".formatted(HOST, beaconHost);
     }
 
     /** A copy of the app's files (by path, with compressed variants) with the agent added. */

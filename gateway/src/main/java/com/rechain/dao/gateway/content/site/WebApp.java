@@ -66,13 +66,13 @@ public final class WebApp {
         return of(contents, "", null);
     }
 
-    private static WebApp of(Map<String, byte[]> contents, String allowed, @Nullable SafeApp safe) {
+    private static WebApp of(Map<String, byte[]> contents, String extraDirectives, @Nullable SafeApp safe) {
         Map<String, LocalPage> files = new HashMap<>();
         contents.forEach((path, content) -> {
             if (!isCompressed(path)) {
                 byte[] brotli = contents.get(path + ".br");
                 byte[] gzip = contents.get(path + ".gz");
-                WebFile file = new WebFile(path, content, brotli, gzip, allowed);
+                WebFile file = new WebFile(path, content, brotli, gzip, extraDirectives);
                 files.put(
                         path,
                         safe != null && path.equals(DOCUMENT)
@@ -87,7 +87,7 @@ public final class WebApp {
         if (document == null) {
             throw new IllegalArgumentException("The web app has no " + DOCUMENT);
         }
-        return new WebApp(contents, files, document, allowed, safe);
+        return new WebApp(contents, files, document, extraDirectives, safe);
     }
 
     /** The same app with New Relic's agent. */

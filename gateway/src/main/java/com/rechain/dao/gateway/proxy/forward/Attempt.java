@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class Attempt {
     private final Exchange exchange;
     private final Instance instance;
-    private final TraceStep step;
+    private final TraceStep span;
     private final long startedAt = System.nanoTime();
     private @Nullable HttpClientRequest upstream;
     private @Nullable RequestBody body;
-    private long slowAt;
+    private long retryDueAtNanos;
     private boolean settled;
     private boolean released;
     private boolean reportedOverload;
@@ -39,20 +39,20 @@ final class Attempt {
     Attempt(Exchange exchange, Instance instance) {
         this.exchange = exchange;
         this.instance = instance;
-        this.step =
+        this.span =
                 exchange.forwarder()
                         .tracing
                         .begin(
                                 exchange.route().service().label(),
                                 SpanKind.CLIENT,
                                 exchange.call().trace());
-        step.setAttribute("server.address", instance.address().host());
-        step.setAttribute("server.port", instance.address().port());
+        span.setAttribute("server.address", instance.address().host());
+        span.setAttribute("server.port", instance.address().port());
     }
 
     void begin() {
         Forwarder forwarder = exchange.forwarder();
-        slowAt = startedAt + forwarder.deadlines.attempt().toNanos();
+        retryDueAtNanos = startedAt + forwarder.deadlines.attempt().toNanos();
         forwarder.timeouts.register(this);
         RequestOptions options =
                 new RequestOptions()
@@ -68,8 +68,8 @@ final class Attempt {
 
     /** Whether time is up, a retry elsewhere is due, or an upload has stalled. */
     boolean isLate(long now) {
-        return exchange.remaining() == 0
-                || now - slowAt >= 0 && exchange.hasAlternative()
+        return exchange.remainingMillis() == 0
+                || now - retryDueAtNanos >= 0 && exchange.hasAlternative()
                 || exchange.traffic() == Traffic.UPLOAD && isStuck(now);
     }
 
@@ -156,7 +156,7 @@ final class Attempt {
         request.exceptionHandler(_ -> {});
         request.response().onComplete(this::responded);
         exchange.writeHeaders(request.headers());
-        step.trace().ifPresent(own -> request.putHeader(TraceContext.HEADER, own.traceparent()));
+        span.trace().ifPresent(own -> request.putHeader(TraceContext.HEADER, own.traceparent()));
         Buffer bufferedBody = exchange.body();
         if (bufferedBody != null) {
             request.putHeader(HttpHeaders.CONTENT_LENGTH, String.valueOf(bufferedBody.length()));
@@ -230,9 +230,9 @@ final class Attempt {
         recordResult(result);
         instance.settle(exchange.traffic());
         if (result != AttemptResult.ANSWERED) {
-            step.fail(result.name().toLowerCase(Locale.ROOT));
+            span.fail(result.name().toLowerCase(Locale.ROOT));
         }
-        step.end();
+        span.end();
         return true;
     }
 

@@ -39,7 +39,7 @@ final class Exchange {
     private final Upstream upstream;
     private final Traffic traffic;
     private final Priority priority;
-    private final long deadline;
+    private final long deadlineNanos;
     private List<Instance> tried = List.of();
     private @Nullable Buffer body;
     private @Nullable Attempt current;
@@ -57,7 +57,7 @@ final class Exchange {
         this.priority = route.priorityOf(call.request().method());
         this.upstream = forwarder.upstreams.of(route.service());
         long max = forwarder.deadlines.responseMillis(traffic);
-        this.deadline = call.startedAt() + TimeUnit.MILLISECONDS.toNanos(max);
+        this.deadlineNanos = call.startedAt() + TimeUnit.MILLISECONDS.toNanos(max);
     }
 
     /** Starts the exchange; it is cancelled if the caller disconnects. */
@@ -87,7 +87,7 @@ final class Exchange {
     /** Reads the whole body first, so that several attempts can send it. */
     private void bufferBody() {
         Buffer buffered = Buffer.buffer();
-        long timer = forwarder.vertx.setTimer(Math.max(1, remaining()), _ -> bodyTimedOut());
+        long timer = forwarder.vertx.setTimer(Math.max(1, remainingMillis()), _ -> bodyTimedOut());
         HttpServerRequest request = call.request();
         request.handler(buffered::appendBuffer);
         request.endHandler(_ -> {
@@ -130,13 +130,13 @@ final class Exchange {
     }
 
     /** How many milliseconds are left until a response must begin. */
-    long remaining() {
-        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+    long remainingMillis() {
+        return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
     }
 
     /** Writes the request headers of an attempt into {@code to}. */
     void writeHeaders(MultiMap to) {
-        handler.writeHeaders(forwarder.headers, call, to, remaining());
+        handler.writeHeaders(forwarder.headers, call, to, remainingMillis());
     }
 
     /** Whether a slow attempt could be cancelled and retried at another instance. */
@@ -203,7 +203,7 @@ final class Exchange {
     }
 
     private boolean mayRetry() {
-        return tried.size() <= forwarder.resilience.retry().most() && remaining() > 0;
+        return tried.size() <= forwarder.resilience.retry().most() && remainingMillis() > 0;
     }
 
     private void requestFailed(Throwable failure) {

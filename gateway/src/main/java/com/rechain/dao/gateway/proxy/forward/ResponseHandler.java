@@ -23,7 +23,7 @@ public interface ResponseHandler {
     }
 
     /** Writes the request headers into {@code to}, including the service's deadline. */
-    void writeHeaders(RequestHeaders headers, Call call, MultiMap to, long remaining);
+    void writeHeaders(RequestHeaders headers, Call call, MultiMap to, long remainingMillis);
 
     /** An instance has responded. The body is paused until it is consumed. */
     void responded(ServiceResponse response);
@@ -34,8 +34,8 @@ public interface ResponseHandler {
     /** Streams the response to the caller. */
     record ToCaller(Call call) implements ResponseHandler {
         @Override
-        public void writeHeaders(RequestHeaders headers, Call of, MultiMap to, long remaining) {
-            headers.write(of, to, remaining);
+        public void writeHeaders(RequestHeaders headers, Call of, MultiMap to, long remainingMillis) {
+            headers.write(of, to, remainingMillis);
         }
 
         @Override

@@ -21,7 +21,7 @@ public final class ResponseRelay {
     private static final long NO_TIMER = -1;
 
     /** The most event bytes buffered for a slow caller; the service skips further events. */
-    private static final int MAX_UNSENT_EVENTS = 16 * 1024;
+    private static final int MAX_UNSENT_EVENT_BYTES = 16 * 1024;
 
     private final Call call;
     private final Attempt attempt;
@@ -71,7 +71,7 @@ public final class ResponseRelay {
         if (received == null && isEventStream()) {
             events = new EventBoundary();
             attempt.eventStreams().add(this);
-            call.response().setWriteQueueMaxSize(MAX_UNSENT_EVENTS);
+            call.response().setWriteQueueMaxSize(MAX_UNSENT_EVENT_BYTES);
         }
         from.exceptionHandler(_ -> breakOff());
         from.handler(this::pass);

@@ -96,7 +96,7 @@ public final class ServiceResponse {
         private final int max;
         private final BodyCollector collector;
         private final Buffer body = Buffer.buffer();
-        private boolean over;
+        private boolean finished;
 
         Collection(int max, BodyCollector collector) {
             this.max = max;
@@ -104,28 +104,28 @@ public final class ServiceResponse {
         }
 
         void add(Buffer chunk) {
-            if (over) {
+            if (finished) {
                 return;
             }
             body.appendBuffer(chunk);
             if (body.length() > max) {
-                over = true;
+                finished = true;
                 response.pause();
                 collector.tooLarge(new PartialBody(body));
             }
         }
 
         void complete() {
-            if (!over) {
-                over = true;
+            if (!finished) {
+                finished = true;
                 attempt.complete();
                 collector.collected(body);
             }
         }
 
         void interrupted() {
-            if (!over) {
-                over = true;
+            if (!finished) {
+                finished = true;
                 attempt.interrupted(AttemptResult.BROKEN);
                 collector.interrupted();
             }

@@ -38,7 +38,7 @@ public final class AdaptiveLimit {
 
     private final int min;
     private final int max;
-    private final long inTimeNanos;
+    private final long targetNanos;
     private final long windowNanos;
     private volatile int limit;
     private long windowBegan;
@@ -51,13 +51,13 @@ public final class AdaptiveLimit {
     /**
      * @param min the lowest limit
      * @param max the highest limit, and the initial one
-     * @param inTimeNanos the target time for a short request
+     * @param targetNanos the target time for a short request
      * @param windowNanos how often the limit is adjusted
      */
-    public AdaptiveLimit(int min, int max, long inTimeNanos, long windowNanos) {
+    public AdaptiveLimit(int min, int max, long targetNanos, long windowNanos) {
         this.min = Math.min(min, max);
         this.max = max;
-        this.inTimeNanos = inTimeNanos;
+        this.targetNanos = targetNanos;
         this.windowNanos = windowNanos;
         this.limit = max;
     }
@@ -68,7 +68,7 @@ public final class AdaptiveLimit {
 
     /** Records a short request that took {@code nanos}, with {@code inFlight} requests in total. */
     public void recordResponse(long nanos, int inFlight, long now) {
-        sample(nanos > inTimeNanos, nanos > VERY_LATE_FACTOR * inTimeNanos, inFlight, now);
+        sample(nanos > targetNanos, nanos > VERY_LATE_FACTOR * targetNanos, inFlight, now);
     }
 
     /** Records that the instance reported an overload, or did not respond in time. */

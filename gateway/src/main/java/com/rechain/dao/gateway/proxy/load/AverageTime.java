@@ -11,13 +11,13 @@ public final class AverageTime {
     private volatile double nanos;
     private volatile int samples;
 
-    void add(long took) {
+    void add(long durationNanos) {
         int before = samples;
         if (before < MIN_SAMPLES) {
-            nanos = (nanos * before + took) / (before + 1);
+            nanos = (nanos * before + durationNanos) / (before + 1);
             samples = before + 1;
         } else {
-            nanos += WEIGHT * (took - nanos);
+            nanos += WEIGHT * (durationNanos - nanos);
         }
     }
 

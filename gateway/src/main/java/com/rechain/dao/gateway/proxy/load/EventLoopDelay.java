@@ -18,13 +18,13 @@ public final class EventLoopDelay {
 
     private final Vertx vertx;
     private final long targetNanos;
-    private long due;
+    private long probeDueNanos;
     private long timer;
     private int probes;
 
     private int rejectedPriorities;
     private boolean measuring;
-    private boolean requested;
+    private boolean hadRequests;
 
     public EventLoopDelay(Vertx vertx, long targetNanos) {
         this.vertx = vertx;
@@ -33,7 +33,7 @@ public final class EventLoopDelay {
 
     /** Starts or continues measuring; must be called in every interval to keep it going. */
     public void measure() {
-        requested = true;
+        hadRequests = true;
         if (!measuring) {
             measuring = true;
             scheduleProbe(PROBE_MILLIS);
@@ -41,7 +41,7 @@ public final class EventLoopDelay {
     }
 
     private void scheduleProbe(long millis) {
-        due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        probeDueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         // A periodic timer would make up for missed runs, which would hide the delay.
         timer = vertx.setTimer(millis, _ -> probe());
     }
@@ -56,10 +56,10 @@ public final class EventLoopDelay {
     }
 
     private void probe() {
-        long pause = recordDelay(Math.max(0, System.nanoTime() - due));
+        long pause = recordDelay(Math.max(0, System.nanoTime() - probeDueNanos));
         if (probes == 0) {
-            measuring = requested || rejectedPriorities > 0;
-            requested = false;
+            measuring = hadRequests || rejectedPriorities > 0;
+            hadRequests = false;
         }
         if (measuring) {
             scheduleProbe(pause);

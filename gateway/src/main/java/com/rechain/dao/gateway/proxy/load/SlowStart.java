@@ -12,28 +12,28 @@ public final class SlowStart {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final long maxNanos;
-    private final AverageTime usual;
-    private final AverageTime own = new AverageTime();
-    private volatile long began = NEVER;
+    private final AverageTime othersAverage;
+    private final AverageTime ownAverage = new AverageTime();
+    private volatile long startedAtNanos = NEVER;
 
     /**
      * @param max after this time the instance gets its full share, however slow it is
-     * @param usual the response times of the other instances of the service; shared by all
+     * @param othersAverage the response times of the other instances of the service; shared by all
      */
-    public SlowStart(Duration max, AverageTime usual) {
+    public SlowStart(Duration max, AverageTime othersAverage) {
         this.maxNanos = max.toNanos();
-        this.usual = usual;
+        this.othersAverage = othersAverage;
     }
 
     /** Starts at {@code now}, which may be in the future. */
     public void begin(long now) {
-        own.reset();
-        began = now == NEVER ? now + 1 : now;
+        ownAverage.reset();
+        startedAtNanos = now == NEVER ? now + 1 : now;
     }
 
     /** Records how long a short request took. */
     public void recordResponse(long nanos) {
-        (began == NEVER ? usual : own).add(nanos);
+        (startedAtNanos == NEVER ? othersAverage : ownAverage).add(nanos);
     }
 
     /**
@@ -41,18 +41,18 @@ public final class SlowStart {
      * As long as there are too few responses to compare, the share grows linearly with time.
      */
     public double share(long now) {
-        long start = began;
+        long start = startedAtNanos;
         if (start == NEVER) {
             return 1;
         }
         long elapsed = now - start;
         if (elapsed >= maxNanos) {
-            began = NEVER;
+            startedAtNanos = NEVER;
             return 1;
         }
         double share =
-                own.isKnown() && usual.isKnown()
-                        ? usual.nanos() / own.nanos()
+                ownAverage.isKnown() && othersAverage.isKnown()
+                        ? othersAverage.nanos() / ownAverage.nanos()
                         : MIN_SHARE + (1 - MIN_SHARE) * Math.max(0, elapsed) / maxNanos;
         return Math.clamp(share, MIN_SHARE, 1);
     }

@@ -14,25 +14,25 @@ import org.jboss.logging.Logger;
 final class BrowserErrorLog {
     private static final Logger LOG = Logger.getLogger(BrowserErrorLog.class);
     private static final int MAX_POSITIONS = 50;
-    private static final long HOUR = TimeUnit.HOURS.toNanos(1);
+    private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final Ticker ticker;
     private final Set<ScriptError> written = new HashSet<>();
-    private long begin;
+    private long hourStartNanos;
 
     BrowserErrorLog(Ticker ticker) {
         this.ticker = ticker;
-        this.begin = ticker.read();
+        this.hourStartNanos = ticker.read();
     }
 
     /** Logs {@code error}. Blocks, because it reads the source map. */
     void write(ScriptError error) {
         LOG.warnf(
                 "Browsers report an error: %s in %s, on the page %s",
-                error.kind(), place(error), error.page());
+                error.kind(), position(error), error.page());
     }
 
-    static String place(ScriptError error) {
+    static String position(ScriptError error) {
         String place = "%s:%d:%d".formatted(error.file(), error.line(), error.column());
         return SourceMap.of(error.file())
                 .flatMap(map -> map.find(error.line(), error.column()))
@@ -43,9 +43,9 @@ final class BrowserErrorLog {
     /** Marks {@code error} as seen; true if it is new this hour and within the limit. */
     synchronized boolean markIfNew(ScriptError error) {
         long now = ticker.read();
-        if (now - begin >= HOUR) {
+        if (now - hourStartNanos >= HOUR_NANOS) {
             written.clear();
-            begin = now;
+            hourStartNanos = now;
         }
         return written.size() < MAX_POSITIONS && written.add(error);
     }

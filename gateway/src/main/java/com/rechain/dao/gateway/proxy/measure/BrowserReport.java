@@ -20,9 +20,9 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
     private static final Pattern FILE = Pattern.compile("[\\w.-]{1,100}");
 
     BrowserReport {
-        views = limited("views", views, MAX_VIEWS);
-        calls = limited("calls", calls, MAX_CALLS);
-        errors = limited("errors", errors, MAX_ERRORS);
+        views = requireAtMost("views", views, MAX_VIEWS);
+        calls = requireAtMost("calls", calls, MAX_CALLS);
+        errors = requireAtMost("errors", errors, MAX_ERRORS);
     }
 
     /**
@@ -88,7 +88,7 @@ record BrowserReport(List<View> views, List<ApiCall> calls, List<ScriptError> er
     }
 
     // Checks a list's size. Jackson passes null for missing values, despite the types.
-    private static <T> List<T> limited(String name, @Nullable List<T> all, int max) {
+    private static <T> List<T> requireAtMost(String name, @Nullable List<T> all, int max) {
         if (all == null) {
             return List.of();
         }

@@ -77,11 +77,11 @@ public final class BrowserReportPage implements LocalPage {
                                             .formatted(ReportLimit.PER_MINUTE))
                             .retryAfter(ReportLimit.WINDOW));
         } else {
-            BufferedBody.read(call, LARGEST_BODY, body -> take(call, body));
+            BufferedBody.read(call, LARGEST_BODY, body -> handleBody(call, body));
         }
     }
 
-    private void take(Call call, Buffer body) {
+    private void handleBody(Call call, Buffer body) {
         String refusal = count(call, body);
         if (refusal == null) {
             call.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");

@@ -18,7 +18,7 @@ final class CircuitBreaker {
     private final double failureRatio;
     private final long pauseNanos;
     private State state = State.CLOSED;
-    private long results;
+    private long failureBits;
     private int recorded;
     private long openedAt;
     private boolean probing;
@@ -74,9 +74,9 @@ final class CircuitBreaker {
             return;
         }
         long mask = window == Long.SIZE ? -1L : (1L << window) - 1;
-        results = (results << 1 | (result.isFailure() ? 1 : 0)) & mask;
+        failureBits = (failureBits << 1 | (result.isFailure() ? 1 : 0)) & mask;
         recorded = Math.min(recorded + 1, window);
-        if (recorded == window && Long.bitCount(results) >= failureRatio * window) {
+        if (recorded == window && Long.bitCount(failureBits) >= failureRatio * window) {
             open(now);
         }
     }
@@ -93,7 +93,7 @@ final class CircuitBreaker {
     private void open(long now) {
         state = State.OPEN;
         openedAt = now;
-        results = 0;
+        failureBits = 0;
         recorded = 0;
     }
 }

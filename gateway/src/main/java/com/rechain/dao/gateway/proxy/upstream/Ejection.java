@@ -9,26 +9,26 @@ import java.time.Duration;
  */
 final class Ejection {
     private final int threshold;
-    private final long shortest;
-    private final long longest;
+    private final long minNanos;
+    private final long maxNanos;
     private int failuresInARow;
     private int ejectionsInARow;
-    private long until;
+    private long endsAtNanos;
     private boolean ejected;
 
-    Ejection(int threshold, Duration shortest, Duration longest) {
+    Ejection(int threshold, Duration minNanos, Duration maxNanos) {
         this.threshold = threshold;
-        this.shortest = shortest.toNanos();
-        this.longest = longest.toNanos();
+        this.minNanos = minNanos.toNanos();
+        this.maxNanos = maxNanos.toNanos();
     }
 
     synchronized boolean isEjected(long now) {
-        return ejected && now - until < 0;
+        return ejected && now - endsAtNanos < 0;
     }
 
     /** When the last ejection ends or ended. */
     synchronized long endsAt() {
-        return until;
+        return endsAtNanos;
     }
 
     /** Records a result; returns whether it ejects the instance. */
@@ -54,10 +54,10 @@ final class Ejection {
     }
 
     private void eject(long now) {
-        long pause = Math.min(longest, shortest << Math.min(ejectionsInARow, 20));
+        long pause = Math.min(maxNanos, minNanos << Math.min(ejectionsInARow, 20));
         ejectionsInARow++;
         failuresInARow = 0;
         ejected = true;
-        until = now + pause;
+        endsAtNanos = now + pause;
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * one {@link #release}.
  */
 public final class Instance implements BalanceTarget {
-    private static final long UNUSED_AFTER = Duration.ofSeconds(30).toNanos();
+    private static final long UNUSED_AFTER_NANOS = Duration.ofSeconds(30).toNanos();
 
     private final InstanceAddress address;
     private final SocketAddress socket;
@@ -27,7 +27,7 @@ public final class Instance implements BalanceTarget {
     private final CircuitBreaker breaker;
     private final Ejection ejection;
     private final SlowStart slowStart;
-    private final boolean joins;
+    private final boolean joinsExisting;
     private final AdaptiveLimit limit;
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger uploads = new AtomicInteger();
@@ -37,24 +37,24 @@ public final class Instance implements BalanceTarget {
 
     /**
      * @param usual how long short requests take on the service's instances
-     * @param joins whether the instance joins existing ones, and so has probably just started
+     * @param joinsExisting whether the instance joins existing ones, and so has probably just started
      */
     Instance(
             InstanceAddress address,
             ResilienceConfig config,
             LongSupplier clock,
             AverageTime usual,
-            boolean joins) {
+            boolean joinsExisting) {
         this.address = address;
         this.socket = SocketAddress.inetSocketAddress(address.port(), address.host());
         this.config = config;
         this.clock = clock;
         this.usedAt = clock.getAsLong();
-        this.joins = joins;
+        this.joinsExisting = joinsExisting;
         ResilienceConfig.BreakerConfig rules = config.breaker();
         this.breaker = new CircuitBreaker(rules.window(), rules.failureRatio(), rules.pause());
-        ResilienceConfig.EjectionConfig out = config.ejection();
-        this.ejection = new Ejection(out.failures(), out.shortest(), out.longest());
+        ResilienceConfig.EjectionConfig ejectionConfig = config.ejection();
+        this.ejection = new Ejection(ejectionConfig.failures(), ejectionConfig.shortest(), ejectionConfig.longest());
         this.slowStart = new SlowStart(config.slowStart(), usual);
         ResilienceConfig.OverloadConfig load = config.overload();
         this.limit =
@@ -85,7 +85,7 @@ public final class Instance implements BalanceTarget {
     public void setReadiness(Readiness newReadiness) {
         Readiness before = readiness;
         readiness = newReadiness;
-        boolean isNew = before != Readiness.UNKNOWN || joins;
+        boolean isNew = before != Readiness.UNKNOWN || joinsExisting;
         if (newReadiness == Readiness.READY && before != newReadiness && isNew) {
             ejection.reset();
             slowStart.begin(clock.getAsLong());
@@ -94,7 +94,7 @@ public final class Instance implements BalanceTarget {
 
     /** Whether the instance is ready and has had no request for 30 seconds. */
     public boolean isUnused() {
-        return readiness == Readiness.READY && clock.getAsLong() - usedAt > UNUSED_AFTER;
+        return readiness == Readiness.READY && clock.getAsLong() - usedAt > UNUSED_AFTER_NANOS;
     }
 
     /** Whether its circuit breaker allows requests now. */

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * service. Every request earns a fraction of a retry, and every retry spends one. Thread-safe.
  */
 public final class RetryBudget {
-    private static final long ONE = 1_000;
+    private static final long UNITS_PER_RETRY = 1_000;
 
     private final long earnedPerRequest;
     private final long max;
@@ -18,8 +18,8 @@ public final class RetryBudget {
      * @param reserve the initial and maximum number of retries in the budget
      */
     public RetryBudget(double ratio, int reserve) {
-        this.earnedPerRequest = Math.round(ratio * ONE);
-        this.max = reserve * ONE;
+        this.earnedPerRequest = Math.round(ratio * UNITS_PER_RETRY);
+        this.max = reserve * UNITS_PER_RETRY;
         this.balance = new AtomicLong(max);
     }
 
@@ -32,11 +32,11 @@ public final class RetryBudget {
     }
 
     boolean isSpent() {
-        return balance.get() < ONE;
+        return balance.get() < UNITS_PER_RETRY;
     }
 
     /** Spends one retry; returns false if none is left. */
     public boolean trySpend() {
-        return balance.getAndUpdate(current -> current >= ONE ? current - ONE : current) >= ONE;
+        return balance.getAndUpdate(current -> current >= UNITS_PER_RETRY ? current - UNITS_PER_RETRY : current) >= UNITS_PER_RETRY;
     }
 }

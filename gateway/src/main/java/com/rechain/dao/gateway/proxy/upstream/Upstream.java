@@ -42,7 +42,7 @@ public final class Upstream {
 
     /** Picks round-robin for the gateway's own requests: among ready instances, else all. */
     public Optional<Instance> roundRobin(int turn) {
-        List<Instance> ready = preferred(instances, i -> i.readiness() == Readiness.READY);
+        List<Instance> ready = matchingOrAll(instances, i -> i.readiness() == Readiness.READY);
         return ready.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ready.get(Math.floorMod(turn, ready.size())));
@@ -64,9 +64,9 @@ public final class Upstream {
 
     /** Chooses an instance for the next attempt, but none of {@code tried}. */
     public InstanceChoice choose(Collection<Instance> tried, Traffic traffic, Priority priority) {
-        List<Instance> open = only(instances, i -> i.isAllowed() && !tried.contains(i));
-        List<Instance> candidates = preferred(open, i -> !i.isEjected());
-        candidates = preferred(candidates, i -> i.readiness() == Readiness.READY);
+        List<Instance> allowed = only(instances, i -> i.isAllowed() && !tried.contains(i));
+        List<Instance> candidates = matchingOrAll(allowed, i -> !i.isEjected());
+        candidates = matchingOrAll(candidates, i -> i.readiness() == Readiness.READY);
         boolean anyLeft = !candidates.isEmpty();
         candidates = only(candidates, i -> i.hasCapacity(traffic, priority));
         while (!candidates.isEmpty()) {
@@ -99,7 +99,7 @@ public final class Upstream {
         return Collections.min(from, Comparator.comparingInt(i -> i.inFlight(traffic)));
     }
 
-    private static List<Instance> preferred(List<Instance> from, Predicate<Instance> wanted) {
+    private static List<Instance> matchingOrAll(List<Instance> from, Predicate<Instance> wanted) {
         List<Instance> passed = only(from, wanted);
         return passed.isEmpty() ? from : passed;
     }

@@ -14,14 +14,14 @@ public final class BufferedBody {
     private final int limit;
     private final Consumer<Buffer> onBody;
     private final Buffer body = Buffer.buffer();
-    private final long timeout;
+    private final long timeoutTimer;
     private boolean finished;
 
     private BufferedBody(Call call, int limit, Consumer<Buffer> onBody) {
         this.call = call;
         this.limit = limit;
         this.onBody = onBody;
-        this.timeout = call.vertx().setTimer(TIMEOUT_MILLIS, _ -> refuse(tooSlow()));
+        this.timeoutTimer = call.vertx().setTimer(TIMEOUT_MILLIS, _ -> refuse(tooSlow()));
     }
 
     /**
@@ -75,7 +75,7 @@ public final class BufferedBody {
     private boolean finish() {
         boolean wasFinished = finished;
         finished = true;
-        call.vertx().cancelTimer(timeout);
+        call.vertx().cancelTimer(timeoutTimer);
         return !wasFinished;
     }
 

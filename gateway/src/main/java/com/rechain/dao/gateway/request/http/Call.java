@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class Call {
     private static final CharSequence IDEMPOTENCY_KEY =
             HttpHeaders.createOptimized("Idempotency-Key");
-    private static final int MAX_BUFFERED = 16 * 1024;
+    private static final int MAX_BUFFERED_BYTES = 16 * 1024;
     private static final int MAX_BUFFERED_DIGITS = 5;
     private static final AttributeKey<Boolean> ENDED = AttributeKey.valueOf(Call.class, "ended");
     private static final AttributeKey<Boolean> DRAINING =
@@ -219,7 +219,7 @@ public final class Call {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         return length != null
                 && length.length() <= MAX_BUFFERED_DIGITS
-                && Integer.parseInt(length) <= MAX_BUFFERED;
+                && Integer.parseInt(length) <= MAX_BUFFERED_BYTES;
     }
 
     private static boolean asksToClose(HttpServerRequest request) {

@@ -14,7 +14,7 @@ final class FramedCookies {
     /**
      * The framed app sets this partitioned cookie. Its prefix keeps other hosts from setting it.
      */
-    private static final Pattern MARK = Pattern.compile("(^|; ?)__Host-dao_framed=");
+    private static final Pattern FRAMED_COOKIE = Pattern.compile("(^|; ?)__Host-dao_framed=");
 
     private static final Pattern REPLACED = Pattern.compile("(?i); *(SameSite=\\w+|Secure)(?=;|$)");
 
@@ -22,7 +22,7 @@ final class FramedCookies {
 
     static void partition(MultiMap request, MultiMap response) {
         if (!response.contains(HttpHeaders.SET_COOKIE)
-                || request.getAll(HttpHeaders.COOKIE).stream().noneMatch(MARK.asPredicate())) {
+                || request.getAll(HttpHeaders.COOKIE).stream().noneMatch(FRAMED_COOKIE.asPredicate())) {
             return;
         }
         List<String> cookies = List.copyOf(response.getAll(HttpHeaders.SET_COOKIE));

@@ -18,7 +18,7 @@ public final class PathRules {
         int query = uri.indexOf('?');
         int end = query < 0 ? uri.length() : query;
         String reason = inPath(uri, end);
-        return reason != null || query < 0 ? reason : inQuery(uri, query + 1);
+        return reason != null || query < 0 ? reason : queryRefusal(uri, query + 1);
     }
 
     private static @Nullable String inPath(String uri, int end) {
@@ -33,10 +33,10 @@ public final class PathRules {
             }
             escapes |= c == '%';
         }
-        return escapes ? inEscapes(uri, 0, end, true) : null;
+        return escapes ? escapeRefusal(uri, 0, end, true) : null;
     }
 
-    private static @Nullable String inQuery(String uri, int from) {
+    private static @Nullable String queryRefusal(String uri, int from) {
         boolean escapes = false;
         for (int i = from; i < uri.length(); i++) {
             char c = uri.charAt(i);
@@ -45,7 +45,7 @@ public final class PathRules {
             }
             escapes |= c == '%';
         }
-        return escapes ? inEscapes(uri, from, uri.length(), false) : null;
+        return escapes ? escapeRefusal(uri, from, uri.length(), false) : null;
     }
 
     private static boolean isPathCharacter(char c) {
@@ -69,7 +69,7 @@ public final class PathRules {
         return dots == 0 ? to < end : dots <= 2;
     }
 
-    private static @Nullable String inEscapes(String uri, int from, int end, boolean inPath) {
+    private static @Nullable String escapeRefusal(String uri, int from, int end, boolean inPath) {
         Utf8Check utf8 = new Utf8Check();
         for (int i = from; i < end; i++) {
             if (uri.charAt(i) != '%') {

@@ -43,9 +43,9 @@ public final class RouteTable {
             if (node == null) {
                 return best;
             }
-            best = node.below == null ? best : node.below;
+            best = node.subtreeRoute == null ? best : node.subtreeRoute;
             if (to == end) {
-                return node.here == null ? best : node.here;
+                return node.exactRoute == null ? best : node.exactRoute;
             }
             from = to + 1;
         }
@@ -79,8 +79,8 @@ public final class RouteTable {
         private final String segment;
         private final List<Node> literals = new ArrayList<>();
         private @Nullable Node any;
-        private @Nullable Route here;
-        private @Nullable Route below;
+        private @Nullable Route exactRoute;
+        private @Nullable Route subtreeRoute;
 
         Node(String segment) {
             this.segment = segment;
@@ -112,13 +112,13 @@ public final class RouteTable {
         }
 
         void putHere(Route route) {
-            refuseDuplicate(here, route);
-            here = route;
+            refuseDuplicate(exactRoute, route);
+            exactRoute = route;
         }
 
         void putBelow(Route route) {
-            refuseDuplicate(below, route);
-            below = route;
+            refuseDuplicate(subtreeRoute, route);
+            subtreeRoute = route;
         }
 
         private static void refuseDuplicate(@Nullable Route present, Route route) {

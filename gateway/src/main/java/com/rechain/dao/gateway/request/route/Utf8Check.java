@@ -7,13 +7,13 @@ package com.rechain.dao.gateway.request.route;
 final class Utf8Check {
     static final String REASON = "The percent-encoded bytes are not valid UTF-8.";
 
-    private int needed;
+    private int missingBytes;
     private int lowest = 0x80;
     private int highest = 0xbf;
 
     /** Consumes {@code octet}; returns false if it is invalid at this position. */
     boolean accept(int octet) {
-        if (needed == 0) {
+        if (missingBytes == 0) {
             return begin(octet);
         }
         if (octet < lowest || octet > highest) {
@@ -21,13 +21,13 @@ final class Utf8Check {
         }
         lowest = 0x80;
         highest = 0xbf;
-        needed--;
+        missingBytes--;
         return true;
     }
 
     /** Whether the last character is complete. */
     boolean complete() {
-        return needed == 0;
+        return missingBytes == 0;
     }
 
     private boolean begin(int octet) {
@@ -37,7 +37,7 @@ final class Utf8Check {
         if (octet < 0xc2 || octet > 0xf4) {
             return false;
         }
-        needed = octet < 0xe0 ? 1 : octet < 0xf0 ? 2 : 3;
+        missingBytes = octet < 0xe0 ? 1 : octet < 0xf0 ? 2 : 3;
         switch (octet) {
             case 0xe0 -> lowest = 0xa0;
             case 0xed -> highest = 0x9f;

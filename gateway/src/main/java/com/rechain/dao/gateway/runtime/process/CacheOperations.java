@@ -48,16 +48,16 @@ public class CacheOperations {
     }
 
     private void show(RoutingContext context) {
-        CacheStatistics figures = gateway.cache().statistics();
-        CacheStatistics.Reads reads = figures.reads();
+        CacheStatistics statistics = gateway.cache().statistics();
+        CacheStatistics.Reads reads = statistics.reads();
         JsonObject cache =
                 new JsonObject()
                         .put("name", NAME)
                         .put(
                                 "size",
                                 new JsonObject()
-                                        .put("entries", figures.entries())
-                                        .put("bytes", figures.bytes())
+                                        .put("entries", statistics.entries())
+                                        .put("bytes", statistics.bytes())
                                         .put("evictions", reads.evictions()))
                         .put(
                                 "reads",
@@ -67,8 +67,8 @@ public class CacheOperations {
                                         .put("loads", reads.loads())
                                         .put("meanLoadMillis", reads.meanLoadMillis())
                                         .put("hitRatio", reads.hitRatio()))
-                        .put("purges", figures.purges())
-                        .put("hearsPurges", figures.receivesPurges());
+                        .put("purges", statistics.purges())
+                        .put("hearsPurges", statistics.receivesPurges());
         respond(
                 context,
                 new JsonObject()

@@ -103,10 +103,10 @@ public class GatewayLifecycle {
         int loops = Runtime.getRuntime().availableProcessors();
         gateway.start(loops).toCompletionStage().toCompletableFuture().join();
         // No warm-up with TLS: no certificate is valid for 127.0.0.1.
-        Duration time =
+        Duration warmUpTime =
                 config.http().tlsConfigurationName().isEmpty() ? warmUp.time() : Duration.ZERO;
         URI self = URI.create("http://127.0.0.1:" + gateway.port());
-        gateway.warmUp().start(self, time, gateway.metrics()::forgetResponses);
+        gateway.warmUp().start(self, warmUpTime, gateway.metrics()::forgetResponses);
         LOG.infof("Gateway is listening on %s:%d", config.http().host(), gateway.port());
     }
 

@@ -21,7 +21,7 @@ final class BackgroundTasks extends AbstractVerticle {
 
     private final Upstreams upstreams;
     private final KeyRefresh keys;
-    private final EndedSessions ended;
+    private final EndedSessions endedSessions;
     private final ReadinessChecks checks;
     private final @Nullable ChannelListener channels;
     private final Duration resolveEvery;
@@ -29,13 +29,13 @@ final class BackgroundTasks extends AbstractVerticle {
     BackgroundTasks(
             Upstreams upstreams,
             KeyRefresh keys,
-            EndedSessions ended,
+            EndedSessions endedSessions,
             ReadinessChecks checks,
             @Nullable ChannelListener channels,
             Duration resolveEvery) {
         this.upstreams = upstreams;
         this.keys = keys;
-        this.ended = ended;
+        this.endedSessions = endedSessions;
         this.checks = checks;
         this.channels = channels;
         this.resolveEvery = resolveEvery;
@@ -46,7 +46,7 @@ final class BackgroundTasks extends AbstractVerticle {
         resolve()
                 .onComplete(_ -> {
                     keys.start();
-                    ended.start();
+                    endedSessions.start();
                     checks.start();
                     if (channels != null) {
                         channels.start();
@@ -61,7 +61,7 @@ final class BackgroundTasks extends AbstractVerticle {
     @Override
     public void stop() {
         keys.stop();
-        ended.close();
+        endedSessions.close();
         checks.stop();
         if (channels != null) {
             channels.stop();

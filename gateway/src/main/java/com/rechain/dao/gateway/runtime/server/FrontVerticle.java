@@ -65,11 +65,11 @@ final class FrontVerticle extends AbstractVerticle {
             return;
         }
         connection.closeHandler(_ -> gateway.connections().release());
-        HttpServerConnection wire = (HttpServerConnection) connection;
+        HttpServerConnection serverConnection = (HttpServerConnection) connection;
         // Replaces Vert.x's first handler, which looks for WebSockets and would send responses that
         // have not passed our checks.
-        wire.handler(requests);
-        ChannelPipeline pipeline = wire.channel().pipeline();
+        serverConnection.handler(requests);
+        ChannelPipeline pipeline = serverConnection.channel().pipeline();
         // HTTP/2 needs no timeout for headers: the decoder limits their frames, and the idle
         // timeout covers the rest.
         if (pipeline.get(DECODER) != null) {
@@ -77,12 +77,12 @@ final class FrontVerticle extends AbstractVerticle {
         }
     }
 
-    private Http2Settings streams(LimitsConfig limits) {
+    private Http2Settings http2Settings(LimitsConfig limits) {
         // In HTTP/2, the request path is one of the headers.
-        long head = limits.headers().asLongValue() + limits.requestLine().asLongValue();
+        long maxHeaderBytes = limits.headers().asLongValue() + limits.requestLine().asLongValue();
         return new Http2Settings()
                 .setMaxConcurrentStreams(gateway.http().maxStreams())
-                .setMaxHeaderListSize(head);
+                .setMaxHeaderListSize(maxHeaderBytes);
     }
 
     private HttpServerOptions options() {
@@ -99,7 +99,7 @@ final class FrontVerticle extends AbstractVerticle {
                         // every message.
                         .setPerFrameWebSocketCompressionSupported(false)
                         .setPerMessageWebSocketCompressionSupported(false)
-                        .setInitialSettings(streams(limits))
+                        .setInitialSettings(http2Settings(limits))
                         .setHttp2RstFloodMaxRstFramePerWindow(http.maxResets())
                         .setHttp2RstFloodWindowDuration((int) RESET_WINDOW.toSeconds())
                         .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS)

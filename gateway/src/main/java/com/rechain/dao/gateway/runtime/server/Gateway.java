@@ -63,7 +63,7 @@ public final class Gateway {
     private final RequestChecks checks;
     private final RequestHeaders headers;
     private final PublishedKeys keys = new PublishedKeys();
-    private final EndedSessions ended;
+    private final EndedSessions endedSessions;
     private final TokenCheck tokens;
     private final Buckets buckets;
     private final RateLimiter limiter;
@@ -103,27 +103,27 @@ public final class Gateway {
         this.checks = new RequestChecks(config.limits());
         List<String> proxies = config.forwarded().trustedProxies().orElse(List.of());
         this.headers = new RequestHeaders(new TrustedProxies(proxies));
-        this.ended = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
-        this.tokens = new TokenCheck(keys, ended::contains, config.auth(), Clock.systemUTC());
+        this.endedSessions = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
+        this.tokens = new TokenCheck(keys, endedSessions::contains, config.auth(), Clock.systemUTC());
         this.buckets = new Buckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
         this.limiter = new RateLimiter(buckets, config.rateLimits(), headers, registry);
         this.metrics = new GatewayMetrics(registry, upstreams);
         this.tracing = tracing;
         this.cache = new MicroCache(config.cache(), routes.routes(), registry);
         this.appPages = new Pages(routes, changes, config.cache(), registry);
-        ended.observeMembers(changes.members()::listed);
+        endedSessions.observeMembers(changes.members()::listed);
         this.redis = redis;
         this.connections = new ConnectionLimit(config.http().maxConnections());
         metrics.watchCallers(connections::openCount, draining::inFlight, tokens::activeUsers);
-        Map<String, LocalPage> forPrograms = new HashMap<>(pages);
-        forPrograms.put("/health", new HealthPage(upstreams));
-        forPrograms.put(
+        Map<String, LocalPage> pagesOutsideApp = new HashMap<>(pages);
+        pagesOutsideApp.put("/health", new HealthPage(upstreams));
+        pagesOutsideApp.put(
                 BrowserReportPage.PATH,
                 new BrowserReportPage(headers, registry, routes, WebApp.pages()));
         WebApp site = config.safeApp().origin().map(SafeApp::new).map(app::with).orElse(app);
         this.pages =
                 new GatewayPages(
-                        forPrograms,
+                        pagesOutsideApp,
                         NewRelicAgent.of(config.newRelic()).map(site::with).orElse(site));
         this.tls = tls;
     }
@@ -271,6 +271,6 @@ public final class Gateway {
         ChannelListener channels =
                 redis == null ? null : new ChannelListener(vertx, redis, subscribers);
         return new BackgroundTasks(
-                upstreams, refresh, ended, readiness, channels, config.services().resolveEvery());
+                upstreams, refresh, endedSessions, readiness, channels, config.services().resolveEvery());
     }
 }

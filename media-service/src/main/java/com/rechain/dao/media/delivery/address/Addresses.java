@@ -40,9 +40,9 @@ public class Addresses {
      * @throws ProblemException {@code membership-unknown} if membership cannot be checked
      */
     AddressesView of(List<String> keys, UUID readerId) {
-        Instant end = signed.expiry();
+        Instant expiresAt = signed.expiry();
         return new AddressesView(
-                readable(keys, readerId).stream().map(file -> address(file, end)).toList());
+                readable(keys, readerId).stream().map(file -> address(file, expiresAt)).toList());
     }
 
     /**
@@ -72,11 +72,11 @@ public class Addresses {
                 || memberBySpace.computeIfAbsent(spaceId, space -> isMember(space, readerId));
     }
 
-    private Address address(ReadableFile file, Instant end) {
+    private Address address(ReadableFile file, Instant expiresAt) {
         String key = file.key().toString();
         return file.isOpen()
                 ? new Address(key, FileView.path(file.key()), null, null)
-                : new Address(key, "/files/" + key, signed.query(file.key(), end), end);
+                : new Address(key, "/files/" + key, signed.query(file.key(), expiresAt), expiresAt);
     }
 
     private boolean isMember(UUID spaceId, UUID readerId) {

@@ -29,8 +29,8 @@ public class SignedAddresses {
     private final Clock clock;
 
     SignedAddresses(MediaConfig config, InternalConfig internal, Clock clock) {
-        String source = config.signingSecret().or(internal::secret).orElse("");
-        this.key = Digests.hmacSha256(("dao:" + source).getBytes(UTF_8), PURPOSE.getBytes(UTF_8));
+        String secret = config.signingSecret().or(internal::secret).orElse("");
+        this.key = Digests.hmacSha256(("dao:" + secret).getBytes(UTF_8), PURPOSE.getBytes(UTF_8));
         this.validFor = config.signedFor();
         this.clock = clock;
     }

@@ -104,19 +104,19 @@ public class FileResource {
             return NoSuchFile.response();
         }
         RequestedFile requested = parsed.get();
-        Optional<String> signedCaching =
+        Optional<String> signedCacheControl =
                 signed.remaining(requested.key(), until, signature)
                         .map(left -> "private, max-age=" + left.toSeconds());
         return files.find(requested.key())
                 .flatMap(file ->
-                        signedCaching
-                                .or(() -> openCaching(file))
+                        signedCacheControl
+                                .or(() -> publicCacheControl(file))
                                 .map(caching -> served.of(requested, file, caching, request)))
                 .orElseGet(NoSuchFile::response);
     }
 
     /** Only public documents need no signature here; public pictures use {@code /images}. */
-    private static Optional<String> openCaching(ReadableFile file) {
+    private static Optional<String> publicCacheControl(ReadableFile file) {
         return file.isOpen() && file.key().picture() == null
                 ? Optional.of(ImageResource.CACHING)
                 : Optional.empty();

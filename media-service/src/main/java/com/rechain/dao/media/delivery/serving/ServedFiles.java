@@ -33,20 +33,20 @@ class ServedFiles {
     /**
      * The response for a file.
      *
-     * @param caching the value of {@code Cache-Control}
+     * @param cacheControl the value of {@code Cache-Control}
      */
     Response of(
-            RequestedFile requested, ReadableFile file, String caching, HttpServerRequest request) {
+            RequestedFile requested, ReadableFile file, String cacheControl, HttpServerRequest request) {
         return file.key().picture() == null
-                ? document(file, caching, request)
-                : picture(requested, file, caching, request);
+                ? document(file, cacheControl, request)
+                : picture(requested, file, cacheControl, request);
     }
 
     private Response picture(
-            RequestedFile requested, ReadableFile file, String caching, HttpServerRequest request) {
+            RequestedFile requested, ReadableFile file, String cacheControl, HttpServerRequest request) {
         Format format = requested.formatFor(request.getHeader(HttpHeaders.ACCEPT));
         String name = "%s-%d.%s".formatted(file.id(), requested.width(), format.suffix());
-        ResponseBuilder response = response(name, caching);
+        ResponseBuilder response = response(name, cacheControl);
         if (requested.format() == null) {
             response.header(HttpHeaders.VARY, HttpHeaders.ACCEPT);
         }
@@ -58,10 +58,10 @@ class ServedFiles {
                         request);
     }
 
-    private Response document(ReadableFile file, String caching, HttpServerRequest request) {
+    private Response document(ReadableFile file, String cacheControl, HttpServerRequest request) {
         FileType type = FileType.ofName(file.name()).orElse(FileType.PDF);
         String name = file.id() + "." + type.extension();
-        ResponseBuilder response = response(name, caching);
+        ResponseBuilder response = response(name, cacheControl);
         return matchesIfNoneMatch(request, name)
                 ? response.status(Response.Status.NOT_MODIFIED).build()
                 : send(
@@ -74,9 +74,9 @@ class ServedFiles {
     }
 
     /** Starts a response. The name is its ETag, because a name's content never changes. */
-    private static ResponseBuilder response(String name, String caching) {
+    private static ResponseBuilder response(String name, String cacheControl) {
         return Response.ok()
-                .header(HttpHeaders.CACHE_CONTROL, caching)
+                .header(HttpHeaders.CACHE_CONTROL, cacheControl)
                 .header(HttpHeaders.ETAG, tag(name))
                 .header("X-Content-Type-Options", "nosniff")
                 .header("Content-Security-Policy", POLICY);

@@ -66,11 +66,11 @@ public final class FileCheck {
         if (bySignature.isPresent()) {
             return checkContentAndName(bySignature.get(), file, name);
         }
-        if (OfficeArchive.begins(file)) {
-            return office(OfficeArchive.check(path), name);
+        if (OfficeArchive.hasSignature(file)) {
+            return checkOfficeType(OfficeArchive.check(path), name);
         }
-        if (BinaryOfficeFile.begins(file)) {
-            return office(BinaryOfficeFile.check(file), name);
+        if (BinaryOfficeFile.hasSignature(file)) {
+            return checkOfficeType(BinaryOfficeFile.check(file), name);
         }
         Optional<FileType> namedText = FileType.ofName(name).filter(FileType::isText);
         boolean isText = TextFile.isText(file);
@@ -90,7 +90,7 @@ public final class FileCheck {
                 .orElseGet(() -> checkName(type, name));
     }
 
-    private static FileVerdict office(String contentType, String name) {
+    private static FileVerdict checkOfficeType(String contentType, String name) {
         return FileType.ofContentType(contentType)
                 .filter(FileType::isOffice)
                 .map(type -> checkName(type, name))

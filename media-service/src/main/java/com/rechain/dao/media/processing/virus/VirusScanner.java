@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 public class VirusScanner {
     private static final byte[] COMMAND = "zINSTREAM\0".getBytes(UTF_8);
     private static final int BLOCK = 65_536;
-    private static final int LONGEST_ANSWER = 1_000;
+    private static final int MAX_RESPONSE_BYTES = 1_000;
     private static final Pattern FOUND = Pattern.compile("stream: (.+) FOUND");
     private static final String CLEAN = "stream: OK";
 
@@ -42,12 +42,12 @@ public class VirusScanner {
     }
 
     private ScanResult scan(Path file, String host) {
-        int timeout = Math.toIntExact(config.timeout().toMillis());
+        int timeoutMillis = Math.toIntExact(config.timeout().toMillis());
         try (Socket clamd = new Socket()) {
-            clamd.connect(new InetSocketAddress(host, config.port()), timeout);
-            clamd.setSoTimeout(timeout);
+            clamd.connect(new InetSocketAddress(host, config.port()), timeoutMillis);
+            clamd.setSoTimeout(timeoutMillis);
             send(file, new DataOutputStream(clamd.getOutputStream()));
-            return read(new String(clamd.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8));
+            return read(new String(clamd.getInputStream().readNBytes(MAX_RESPONSE_BYTES), UTF_8));
         } catch (IOException e) {
             return new ScanResult.Unknown(e.toString());
         }

@@ -55,16 +55,16 @@ public class DiscardedContents {
      */
     public int deleteDue() {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        Instant reservedUntil = now.plus(LEASE);
+        Instant leaseEnd = now.plus(LEASE);
         Optional<UUID> due =
-                primary.transact(connection -> DiscardedRows.claim(connection, now, reservedUntil));
-        due.ifPresent(id -> delete(id, reservedUntil));
+                primary.transact(connection -> DiscardedRows.claim(connection, now, leaseEnd));
+        due.ifPresent(id -> delete(id, leaseEnd));
         return due.isPresent() ? 1 : 0;
     }
 
-    private void delete(UUID id, Instant reservedUntil) {
+    private void delete(UUID id, Instant leaseEnd) {
         contents.delete(id);
         parts.delete(id);
-        primary.call(connection -> DiscardedRows.finish(connection, id, reservedUntil));
+        primary.call(connection -> DiscardedRows.finish(connection, id, leaseEnd));
     }
 }

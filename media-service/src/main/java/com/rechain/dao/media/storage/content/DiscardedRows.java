@@ -28,9 +28,9 @@ final class DiscardedRows {
     }
 
     /** Removes a processed entry, unless it was added again meanwhile. */
-    static int finish(Connection connection, UUID id, Instant reservedUntil) throws SQLException {
+    static int finish(Connection connection, UUID id, Instant leaseEnd) throws SQLException {
         return Sql.of("DELETE FROM discarded_content WHERE id = ? AND due_at = ?")
-                .with(id, reservedUntil)
+                .with(id, leaseEnd)
                 .update(connection);
     }
 

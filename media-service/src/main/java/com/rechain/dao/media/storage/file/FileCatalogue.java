@@ -87,22 +87,22 @@ public class FileCatalogue {
      * Renews the retention of a file that was uploaded again. Returns false if the file has been
      * deleted meanwhile.
      */
-    public boolean keep(String hash, UUID senderId) {
-        return primary.call(connection -> keep(connection, hash, senderId));
+    public boolean keep(String hash, UUID newUploaderId) {
+        return primary.call(connection -> keep(connection, hash, newUploaderId));
     }
 
-    private boolean keep(Connection connection, String hash, UUID senderId) throws SQLException {
+    private boolean keep(Connection connection, String hash, UUID newUploaderId) throws SQLException {
         Instant checkAt = nextCheck();
         // Protects it for two usage checks, which is when an unused file is deleted.
         Instant sharedUntil = checkAt.plus(config.unused().pause());
-        return FileRows.keep(connection, hash, senderId, checkAt, sharedUntil);
+        return FileRows.keep(connection, hash, newUploaderId, checkAt, sharedUntil);
     }
 
     /**
      * Deletes an unused file at its uploader's request. Returns false and keeps it if another user
      * has uploaded it too and may be about to use it.
      */
-    public boolean takeBack(MediaFile file) {
+    public boolean deleteForUploader(MediaFile file) {
         return primary.transact(connection -> {
             lock(connection, file);
             if (FileRows.lockAndCheckShared(connection, file.id(), clock.instant())) {
@@ -145,12 +145,12 @@ public class FileCatalogue {
 
     /** Hides these files of a space from readers. Files of other spaces are ignored. */
     public void withhold(UUID spaceId, Collection<String> hashes) {
-        change(spaceId, hashes, FileState.AVAILABLE, FileState.WITHHELD);
+        changeState(spaceId, hashes, FileState.AVAILABLE, FileState.WITHHELD);
     }
 
     /** Makes withheld files available again. */
     public void release(UUID spaceId, Collection<String> hashes) {
-        change(spaceId, hashes, FileState.WITHHELD, FileState.AVAILABLE);
+        changeState(spaceId, hashes, FileState.WITHHELD, FileState.AVAILABLE);
     }
 
     /**
@@ -158,7 +158,7 @@ public class FileCatalogue {
      * checked for use at once, unless another user has uploaded them too. Must be called in a
      * transaction.
      */
-    public void forget(UUID personId) {
+    public void anonymizeUploader(UUID personId) {
         primary.call(connection -> {
             for (MediaFile picture : FileRows.ofProfile(connection, personId)) {
                 delete(connection, picture, () -> true);
@@ -167,7 +167,7 @@ public class FileCatalogue {
         });
     }
 
-    private void change(UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
+    private void changeState(UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
         primary.call(connection -> FileRows.change(connection, spaceId, hashes, from, to));
     }
 

@@ -26,21 +26,21 @@ public final class FileHash {
     /**
      * The hash of a received file.
      *
-     * @param placeId the id of the space, or of the user for a profile picture
+     * @param ownerId the id of the space, or of the user for a profile picture
      */
-    public static String of(UUID placeId, Path received) {
+    public static String of(UUID ownerId, Path received) {
         MessageDigest content = Digests.sha256();
         try (InputStream in = new DigestInputStream(Files.newInputStream(received), content)) {
             in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read a received file", e);
         }
-        return of(placeId, content.digest());
+        return of(ownerId, content.digest());
     }
 
-    static String of(UUID placeId, byte[] sha256OfContent) {
+    static String of(UUID ownerId, byte[] sha256OfContent) {
         MessageDigest digest = Digests.sha256();
-        digest.update(Ids.toBytes(placeId));
+        digest.update(Ids.toBytes(ownerId));
         return base32(digest.digest(sha256OfContent));
     }
 
@@ -49,8 +49,8 @@ public final class FileHash {
         StringBuilder text = new StringBuilder(BITS / BITS_OF_A_LETTER);
         for (int bit = 0; bit < BITS; bit += BITS_OF_A_LETTER) {
             int at = bit / 8;
-            int two = (bytes[at] & 0xFF) << 8 | (bytes[at + 1] & 0xFF);
-            text.append(ALPHABET.charAt(two >> (16 - BITS_OF_A_LETTER - bit % 8) & 31));
+            int twoBytes = (bytes[at] & 0xFF) << 8 | (bytes[at + 1] & 0xFF);
+            text.append(ALPHABET.charAt(twoBytes >> (16 - BITS_OF_A_LETTER - bit % 8) & 31));
         }
         return text.toString();
     }

@@ -38,14 +38,14 @@ public class Quotas {
     private static final String LOCK = " FOR UPDATE";
 
     private final Primary primary;
-    private final long maxPerDay;
-    private final long maxPerSpace;
+    private final long maxBytesPerDay;
+    private final long maxBytesPerSpace;
     private final Clock clock;
 
     Quotas(Primary primary, MediaConfig config, Clock clock) {
         this.primary = primary;
-        maxPerDay = config.megabytesPerDay() * MEGABYTE;
-        maxPerSpace = config.megabytesPerSpace() * MEGABYTE;
+        maxBytesPerDay = config.megabytesPerDay() * MEGABYTE;
+        maxBytesPerSpace = config.megabytesPerSpace() * MEGABYTE;
         this.clock = clock;
     }
 
@@ -55,8 +55,8 @@ public class Quotas {
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
         return exceeded(
-                number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId)),
-                spaceId == null ? 0 : number(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
+                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId)),
+                spaceId == null ? 0 : queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
                 bytes);
     }
 
@@ -68,13 +68,13 @@ public class Quotas {
             Connection connection, UUID personId, @Nullable UUID spaceId, long bytes)
             throws SQLException {
         LocalDate today = LocalDate.now(clock);
-        long ofSpace = spaceId == null ? 0 : lock(connection, spaceId);
+        long spaceBytes = spaceId == null ? 0 : lock(connection, spaceId);
         Sql.of(ADD_PERSON).with(personId, today).update(connection);
-        long ofPerson =
-                number(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
-        Optional<Problem> exceeded = exceeded(ofPerson, ofSpace, bytes);
+        long userBytesToday =
+                queryBytes(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId).add(LOCK));
+        Optional<Problem> exceeded = exceeded(userBytesToday, spaceBytes, bytes);
         if (exceeded.isEmpty()) {
-            Sql.of(SET_PERSON).with(today, ofPerson + bytes, personId).update(connection);
+            Sql.of(SET_PERSON).with(today, userBytesToday + bytes, personId).update(connection);
             if (spaceId != null) {
                 Sql.of(CHANGE_SPACE).with(bytes, spaceId).update(connection);
             }
@@ -85,7 +85,7 @@ public class Quotas {
     /** Locks a space's usage row and returns its bytes. Take this lock before any other. */
     long lock(Connection connection, UUID spaceId) throws SQLException {
         Sql.of(ADD_SPACE).with(spaceId).update(connection);
-        return number(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId).add(LOCK));
+        return queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId).add(LOCK));
     }
 
     /** Subtracts a removed file from its space's usage, but not from the user's daily usage. */
@@ -101,22 +101,22 @@ public class Quotas {
                         .update(connection));
     }
 
-    private Optional<Problem> exceeded(long ofPerson, long ofSpace, long bytes) {
-        if (ofPerson + bytes > maxPerDay) {
+    private Optional<Problem> exceeded(long userBytesToday, long spaceBytes, long bytes) {
+        if (userBytesToday + bytes > maxBytesPerDay) {
             return Optional.of(
                     MediaProblem.UPLOAD_QUOTA_REACHED.with(
                             "You can upload %d MB a day. Try again tomorrow, or send a smaller file."
-                                    .formatted(maxPerDay / MEGABYTE)));
+                                    .formatted(maxBytesPerDay / MEGABYTE)));
         }
-        return ofSpace + bytes > maxPerSpace
+        return spaceBytes + bytes > maxBytesPerSpace
                 ? Optional.of(
                         MediaProblem.UPLOAD_QUOTA_REACHED.with(
                                 "The files of a space can take up %d MB. Ask its admins to remove some."
-                                        .formatted(maxPerSpace / MEGABYTE)))
+                                        .formatted(maxBytesPerSpace / MEGABYTE)))
                 : Optional.empty();
     }
 
-    private static long number(Connection connection, Sql query) throws SQLException {
+    private static long queryBytes(Connection connection, Sql query) throws SQLException {
         return query.first(connection, row -> row.getLong(1)).orElse(0L);
     }
 }

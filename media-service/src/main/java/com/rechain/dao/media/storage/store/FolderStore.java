@@ -33,7 +33,7 @@ public final class FolderStore implements FileStore {
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
     /** The disk space that stays free for other programs. */
-    private static final long RESERVE = 64L << 20;
+    private static final long RESERVE_BYTES = 64L << 20;
 
     private static final int ATTEMPTS = 100;
 
@@ -43,7 +43,7 @@ public final class FolderStore implements FileStore {
 
     /** Uses a folder, and creates it if it does not exist. */
     public FolderStore(Path folder) {
-        this(folder, RESERVE);
+        this(folder, RESERVE_BYTES);
     }
 
     /**
@@ -193,12 +193,12 @@ public final class FolderStore implements FileStore {
 
     private void deleteAbandoned() throws IOException {
         // Reads the file system's clock, which may differ from ours.
-        Path latest = Files.createFile(unfinished.resolve(Ids.next().toString()));
-        long limit = latest.toFile().lastModified() - ABANDONED_AFTER.toMillis();
-        Files.delete(latest);
+        Path clockProbe = Files.createFile(unfinished.resolve(Ids.next().toString()));
+        long cutoffMillis = clockProbe.toFile().lastModified() - ABANDONED_AFTER.toMillis();
+        Files.delete(clockProbe);
         try (Stream<Path> files = Files.list(unfinished)) {
             for (Path file : files.toList()) {
-                if (file.toFile().lastModified() < limit) {
+                if (file.toFile().lastModified() < cutoffMillis) {
                     Files.deleteIfExists(file);
                 }
             }

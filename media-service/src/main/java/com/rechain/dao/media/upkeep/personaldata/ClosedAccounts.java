@@ -25,7 +25,7 @@ class ClosedAccounts implements PersonalDataRemoval {
 
     @Override
     public void remove(UUID personId) {
-        files.forget(personId);
+        files.anonymizeUploader(personId);
         uploads.removeAll(personId);
         quotas.forget(personId);
     }

@@ -75,18 +75,18 @@ class Removals {
         if (file == null) {
             return Optional.of(noSuchFile());
         }
-        boolean own = caller.userId().equals(file.uploaderId());
-        if (own && file.state() == FileState.AVAILABLE && isUnused(key) && files.takeBack(file)) {
+        boolean isUploader = caller.userId().equals(file.uploaderId());
+        if (isUploader && file.state() == FileState.AVAILABLE && isUnused(key) && files.deleteForUploader(file)) {
             return Optional.empty();
         }
         Optional<Problem> refusal = access.checkModeration(caller, file.spaceId());
         if (refusal.isPresent()) {
-            return own ? Optional.of(inUse()) : refusal.map(Removals::hideExistence);
+            return isUploader ? Optional.of(inUse()) : refusal.map(Removals::hideExistence);
         }
         String cleaned = reason == null ? "" : WrittenText.clean(reason);
         Optional<FieldError> error = REASON.check("reason", cleaned);
         if (error.isEmpty()) {
-            moderate(file, caller.userId(), cleaned);
+            removeAsModerator(file, caller.userId(), cleaned);
         }
         return error.map(PlatformProblem::malformed);
     }
@@ -99,7 +99,7 @@ class Removals {
         }
     }
 
-    private void moderate(MediaFile file, UUID moderatorId, String reason) {
+    private void removeAsModerator(MediaFile file, UUID moderatorId, String reason) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
         primary.transact(connection -> {
             boolean removed = files.ban(connection, file);

@@ -51,21 +51,21 @@ final class DueFileRows {
     static int recordCheck(
             Connection connection,
             Collection<String> hashes,
-            Instant reservedUntil,
+            Instant leaseEnd,
             Instant nextCheckAt,
             @Nullable Instant unusedSince)
             throws SQLException {
         return hashes.isEmpty()
                 ? 0
                 : Sql.of(RECORD_CHECK)
-                        .with(nextCheckAt, unusedSince, reservedUntil)
+                        .with(nextCheckAt, unusedSince, leaseEnd)
                         .add(Sql.marks(hashes.size()), hashes.toArray())
                         .update(connection);
     }
 
     /** Locks a file's row; false if it was deleted or uploaded again since it was leased. */
-    static boolean lock(Connection connection, String hash, Instant reservedUntil)
+    static boolean lock(Connection connection, String hash, Instant leaseEnd)
             throws SQLException {
-        return Sql.of(LOCK).with(hash, reservedUntil).first(connection, _ -> true).isPresent();
+        return Sql.of(LOCK).with(hash, leaseEnd).first(connection, _ -> true).isPresent();
     }
 }

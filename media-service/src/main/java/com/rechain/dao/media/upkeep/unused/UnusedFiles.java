@@ -49,21 +49,21 @@ public class UnusedFiles {
      */
     int check() {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-        Instant reservedUntil = now.plus(config.lease());
+        Instant leaseEnd = now.plus(config.lease());
         List<DueFile> due =
                 primary.transact(connection ->
-                        DueFileRows.claim(connection, FileUseClient.MAX_FILES, now, reservedUntil));
+                        DueFileRows.claim(connection, FileUseClient.MAX_FILES, now, leaseEnd));
         if (due.isEmpty()) {
             return 0;
         }
         Set<String> used = uses.findUsed(due.stream().map(DueFile::hash).toList());
-        Instant next = now.plus(config.pause());
+        Instant nextCheckAt = now.plus(config.pause());
         primary.call(connection -> {
             DueFileRows.recordCheck(
                     connection,
                     due.stream().map(DueFile::hash).filter(used::contains).toList(),
-                    reservedUntil,
-                    next,
+                    leaseEnd,
+                    nextCheckAt,
                     null);
             return DueFileRows.recordCheck(
                     connection,
@@ -72,24 +72,24 @@ public class UnusedFiles {
                                     !used.contains(file.hash()) && file.unusedSince() == null)
                             .map(DueFile::hash)
                             .toList(),
-                    reservedUntil,
-                    next,
+                    leaseEnd,
+                    nextCheckAt,
                     now);
         });
         due.stream()
                 .filter(file -> !used.contains(file.hash()) && file.unusedSince() != null)
-                .forEach(file -> remove(file.hash(), reservedUntil));
+                .forEach(file -> remove(file.hash(), leaseEnd));
         return due.size();
     }
 
-    private void remove(String hash, Instant reservedUntil) {
+    private void remove(String hash, Instant leaseEnd) {
         MediaFile file = files.find(hash).orElse(null);
         if (file != null
                 && primary.transact(connection ->
                         files.delete(
                                 connection,
                                 file,
-                                () -> DueFileRows.lock(connection, hash, reservedUntil)))) {
+                                () -> DueFileRows.lock(connection, hash, leaseEnd)))) {
             removed.increment();
         }
     }

@@ -57,7 +57,7 @@ public class BodyReceiver {
     }
 
     private long copy(InputStream body, OutputStream out, long maxBytes) throws IOException {
-        Instant end = clock.instant().plus(timeout);
+        Instant deadline = clock.instant().plus(timeout);
         byte[] buffer = new byte[BUFFER];
         long written = 0;
         while (written < maxBytes) {
@@ -67,7 +67,7 @@ public class BodyReceiver {
             }
             out.write(buffer, 0, read);
             written += read;
-            if (clock.instant().isAfter(end)) {
+            if (clock.instant().isAfter(deadline)) {
                 throw tooSlow();
             }
         }

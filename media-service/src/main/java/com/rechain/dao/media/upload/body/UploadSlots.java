@@ -27,13 +27,13 @@ public class UploadSlots {
     }
 
     /** Runs the upload, or responds with 503 if all slots are taken. */
-    public Response run(Supplier<Response> reception) {
+    public Response run(Supplier<Response> upload) {
         if (!free.tryAcquire()) {
             receiver.closeAfterAnswer();
             return ProblemResponses.of(MediaProblem.busy());
         }
         try {
-            return reception.get();
+            return upload.get();
         } finally {
             free.release();
         }

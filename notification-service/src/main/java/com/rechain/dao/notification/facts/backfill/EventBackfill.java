@@ -57,7 +57,7 @@ public class EventBackfill {
      * Events from before the installation are skipped, because the import covers their changes.
      * Blocks while another service is down, so that events stay in order.
      */
-    public boolean prepareIfNews(ConsumerRecord<String, String> record)
+    public boolean backfillAndCheckIfNew(ConsumerRecord<String, String> record)
             throws InterruptedException {
         Event event;
         Subject subject;
@@ -71,7 +71,7 @@ public class EventBackfill {
         long pause = FIRST_PAUSE_MILLIS;
         for (int attempt = 1; ; attempt++) {
             try {
-                return prepareIfNews(event, subject);
+                return backfillAndCheckIfNew(event, subject);
             } catch (RuntimeException e) {
                 if (attempt >= MAX_ATTEMPTS && !isOutage(e)) {
                     LOG.errorf(
@@ -90,11 +90,11 @@ public class EventBackfill {
         }
     }
 
-    private boolean prepareIfNews(Event event, Subject subject) {
+    private boolean backfillAndCheckIfNew(Event event, Subject subject) {
         if (event.type().equals(MAIL_REQUESTED)) {
             return true;
         }
-        if (!installation.isNews(event.occurredAt())) {
+        if (!installation.isSinceInstallation(event.occurredAt())) {
             return false;
         }
         UUID spaceId = subject.spaceId();

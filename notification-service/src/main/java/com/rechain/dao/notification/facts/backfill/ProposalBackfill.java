@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Imports proposals that were published before this service was installed. */
 @ApplicationScoped
 public class ProposalBackfill {
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
 
     private final ProposalServiceApi votes;
     private final Proposals proposals;
@@ -56,8 +56,8 @@ public class ProposalBackfill {
         if (read.complete()) {
             return false;
         }
-        List<VoteResponse> page = votes.running(read.until(), PAGE).votes();
-        boolean more = page.size() == PAGE;
+        List<VoteResponse> page = votes.running(read.until(), PAGE_SIZE).votes();
+        boolean more = page.size() == PAGE_SIZE;
         QuarkusTransaction.requiringNew()
                 .run(() -> {
                     proposals.add(toEarlierProposal(page));

@@ -29,7 +29,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
  */
 @ApplicationScoped
 public class SpaceBackfill {
-    private static final int PAGE = 5_000;
+    private static final int PAGE_SIZE = 5_000;
 
     /** Caches the ids of fully imported spaces. A space never becomes incomplete again. */
     private final Cache<UUID, Boolean> complete = Caffeine.newBuilder().maximumSize(10_000).build();
@@ -75,7 +75,7 @@ public class SpaceBackfill {
 
     private void store(SpaceName space, List<Member> roster, List<Delegation> given) {
         // Skip if another instance imported the space first: events may have changed it since.
-        if (!spaces.lock(space)) {
+        if (!spaces.lockAndCheckComplete(space)) {
             members.add(space.id(), roster);
             delegations.add(space.id(), given);
             spaces.markComplete(space.id());
@@ -95,7 +95,7 @@ public class SpaceBackfill {
         List<Member> all = new ArrayList<>();
         UUID after = null;
         do {
-            RosterPage page = users.roster(spaceId, after, PAGE);
+            RosterPage page = users.roster(spaceId, after, PAGE_SIZE);
             page.members()
                     .forEach(one -> all.add(new Member(one.userId(), one.role(), one.active())));
             after = page.next();
@@ -109,7 +109,7 @@ public class SpaceBackfill {
         List<Delegation> all = new ArrayList<>();
         UUID after = null;
         do {
-            DelegationPage page = users.delegations(spaceId, at, null, List.of(), after, PAGE);
+            DelegationPage page = users.delegations(spaceId, at, null, List.of(), after, PAGE_SIZE);
             page.delegations()
                     .forEach(one ->
                             all.add(

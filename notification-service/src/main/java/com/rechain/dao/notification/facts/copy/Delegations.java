@@ -19,7 +19,7 @@ public class Delegations {
             SELECT delegate_id FROM delegation
             WHERE space_id = ? AND delegator_id = ? AND scope = ?\
             """;
-    private static final int CHUNK = 1_000;
+    private static final int ROWS_PER_INSERT = 1_000;
     private static final String ADD =
             "INSERT INTO delegation (space_id, delegator_id, scope, delegate_id) VALUES ";
     private static final String VALUES = "(?, ?, ?, ?)";
@@ -68,11 +68,11 @@ public class Delegations {
 
     /** Adds delegations that this service does not know yet. */
     public void add(UUID spaceId, List<Delegation> delegations) {
-        for (int from = 0; from < delegations.size(); from += CHUNK) {
+        for (int from = 0; from < delegations.size(); from += ROWS_PER_INSERT) {
             Sql insert = Sql.of(ADD);
             String separator = "";
             for (Delegation one :
-                    delegations.subList(from, Math.min(delegations.size(), from + CHUNK))) {
+                    delegations.subList(from, Math.min(delegations.size(), from + ROWS_PER_INSERT))) {
                 insert.add(separator)
                         .add(VALUES, spaceId, one.delegatorId(), one.scope(), one.delegateId());
                 separator = ", ";

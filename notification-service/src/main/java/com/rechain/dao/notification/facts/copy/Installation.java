@@ -50,7 +50,7 @@ public class Installation {
     }
 
     /** Whether {@code instant} is at or after the installation. */
-    public boolean isNews(Instant instant) {
+    public boolean isSinceInstallation(Instant instant) {
         return !instant.isBefore(instant());
     }
 

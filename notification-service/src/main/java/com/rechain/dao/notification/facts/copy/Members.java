@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class Members {
-    private static final int CHUNK = 1_000;
+    private static final int ROWS_PER_INSERT = 1_000;
     private static final String ADD =
             "INSERT IGNORE INTO member (space_id, account_id, role, active) VALUES ";
     private static final String VALUES = "(?, ?, ?, ?)";
@@ -51,10 +51,10 @@ public class Members {
 
     /** Adds members of a space. Members who are known here stay as they are. */
     public void add(UUID spaceId, List<Member> members) {
-        for (int from = 0; from < members.size(); from += CHUNK) {
+        for (int from = 0; from < members.size(); from += ROWS_PER_INSERT) {
             Sql insert = Sql.of(ADD);
             String separator = "";
-            for (Member member : members.subList(from, Math.min(members.size(), from + CHUNK))) {
+            for (Member member : members.subList(from, Math.min(members.size(), from + ROWS_PER_INSERT))) {
                 insert.add(separator)
                         .add(VALUES, spaceId, member.accountId(), member.role(), member.active());
                 separator = ", ";

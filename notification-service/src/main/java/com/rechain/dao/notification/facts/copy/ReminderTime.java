@@ -33,16 +33,16 @@ public final class ReminderTime {
      */
     static @Nullable Instant first(Instant startedAt, Instant endsAt, Instant announcedAt) {
         Instant regular = of(startedAt, endsAt, announcedAt);
-        Instant summaries = endsAt.minus(MAX_BEFORE_END);
+        Instant summaryReminder = endsAt.minus(MAX_BEFORE_END);
         boolean isEarlier =
                 regular != null
-                        && summaries.isAfter(announcedAt)
-                        && summaries.plus(MIN_APART).isBefore(regular);
-        return isEarlier ? summaries : regular;
+                        && summaryReminder.isAfter(announcedAt)
+                        && summaryReminder.plus(MIN_APART).isBefore(regular);
+        return isEarlier ? summaryReminder : regular;
     }
 
     /** The regular (not daily summary) reminder time; empty unless it is after {@code now}. */
-    public static Optional<Instant> ahead(KnownProposal proposal, Instant now) {
+    public static Optional<Instant> regularIfUpcoming(KnownProposal proposal, Instant now) {
         return Optional.ofNullable(proposal.startedAt())
                 .map(startedAt -> of(startedAt, proposal.endsAt(), startedAt))
                 .filter(now::isBefore);

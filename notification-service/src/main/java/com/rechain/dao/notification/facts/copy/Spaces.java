@@ -64,7 +64,7 @@ public class Spaces {
      *
      * @return whether it is complete, like {@link #isComplete}
      */
-    public boolean lock(SpaceName space) {
+    public boolean lockAndCheckComplete(SpaceName space) {
         store(space, 0);
         return isComplete(LOCK, space.id());
     }

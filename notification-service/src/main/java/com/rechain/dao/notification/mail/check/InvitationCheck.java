@@ -98,7 +98,7 @@ public class InvitationCheck {
                                         NotificationKind.INVITED, linkId, reader.spaceId())
                                 .by(reader.invitedBy())
                                 .because(mail.values().get("message"))
-                                .answeredBy(linkId),
+                                .withLink(linkId),
                         Objects.requireNonNull(reader.accountId()));
                 yield Optional.of("It goes into the daily summary");
             }

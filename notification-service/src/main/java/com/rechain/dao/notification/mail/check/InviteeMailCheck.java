@@ -67,19 +67,19 @@ public class InviteeMailCheck {
     /** Returns a lookup of the content of each invitee mail; empty if it is not to be sent. */
     public Function<ClaimedMail, Optional<InviteeNews>> newsOf(List<ClaimedMail> mails) {
         Function<UUID, VoteFacts> votes = BatchLookup.byId(id -> facts(id, mails));
-        return mail -> checked(mail, votes.apply(proposalId(mail)));
+        return mail -> newsIfWanted(mail, votes.apply(proposalId(mail)));
     }
 
     private VoteFacts facts(UUID proposalId, List<ClaimedMail> mails) {
         KnownProposal proposal = proposals.find(proposalId).orElseThrow();
-        List<UUID> frozen =
+        List<UUID> invitationIds =
                 mails.stream()
                         .filter(mail ->
                                 InviteeMails.isInviteeMail(mail)
                                         && proposalId(mail).equals(proposalId))
                         .map(InviteeMails::invitationId)
                         .toList();
-        Map<UUID, InviteeContact> people = electorates.invitees(proposal.spaceId(), frozen);
+        Map<UUID, InviteeContact> people = electorates.invitees(proposal.spaceId(), invitationIds);
         Map<UUID, MailLink> links =
                 contacts.links(
                         people.values().stream()
@@ -98,7 +98,7 @@ public class InviteeMailCheck {
                 preferences.of(readers));
     }
 
-    private Optional<InviteeNews> checked(ClaimedMail mail, VoteFacts facts) {
+    private Optional<InviteeNews> newsIfWanted(ClaimedMail mail, VoteFacts facts) {
         NotificationEvent news = InviteeMails.news(mail);
         InviteeContact person = facts.people().get(InviteeMails.invitationId(mail));
         if (person == null

@@ -38,7 +38,7 @@ public class NotificationCheck {
                 if (linkId != null) {
                     reports.addUnsubscribed(linkId);
                 }
-            } else if (new NotificationRules(one, reader, facts).isTrue()) {
+            } else if (new NotificationRules(one, reader, facts).isStillValid()) {
                 remaining.add(one);
             }
         }
@@ -51,7 +51,7 @@ public class NotificationCheck {
         if (one.news().kind() != NotificationKind.REPLY) {
             return one;
         }
-        Notification mention = one.as(NotificationKind.MENTION);
+        Notification mention = one.withKind(NotificationKind.MENTION);
         boolean moreUrgent = timing(mention, facts).compareTo(timing(one, facts)) < 0;
         return moreUrgent && new NotificationRules(mention, reader, facts).isMentioned()
                 ? mention

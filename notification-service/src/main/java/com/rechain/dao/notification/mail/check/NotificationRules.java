@@ -31,7 +31,7 @@ final class NotificationRules {
         this.facts = facts;
     }
 
-    boolean isTrue() {
+    boolean isStillValid() {
         return switch (news.kind()) {
             case INVITED -> isInvited();
             case JOINED, RESULT, MEMBERSHIP_CHANGED -> reader().isMember();

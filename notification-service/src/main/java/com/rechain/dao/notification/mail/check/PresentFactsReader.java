@@ -65,33 +65,33 @@ public class PresentFactsReader {
 
     /** The facts about these notifications, whose proposals and links were just read. */
     public PresentFacts read(
-            List<Notification> all, Map<UUID, KnownProposal> proposals, Map<UUID, MailLink> links) {
+            List<Notification> notifications, Map<UUID, KnownProposal> proposals, Map<UUID, MailLink> links) {
         return new PresentFacts(
                 clock.instant(),
                 proposals,
                 links,
-                BatchLookup.once(() -> preferences(all, links)),
-                BatchLookup.once(() -> standings(all)),
-                BatchLookup.byId(proposalId -> missingVoters(all, proposalId)),
-                BatchLookup.once(() -> comments(all)),
-                BatchLookup.once(() -> mutes(all)),
-                BatchLookup.once(() -> delegations(all)),
+                BatchLookup.once(() -> preferences(notifications, links)),
+                BatchLookup.once(() -> standings(notifications)),
+                BatchLookup.byId(proposalId -> missingVoters(notifications, proposalId)),
+                BatchLookup.once(() -> comments(notifications)),
+                BatchLookup.once(() -> mutes(notifications)),
+                BatchLookup.once(() -> delegations(notifications)),
                 BatchLookup.once(
                         () -> Set.copyOf(BulkCalls.of(proposals.keySet(), endedActions::among))));
     }
 
-    private ChosenPreferences preferences(List<Notification> all, Map<UUID, MailLink> links) {
+    private ChosenPreferences preferences(List<Notification> notifications, Map<UUID, MailLink> links) {
         invitations.applyUnsubscribedAddresses(links.values());
-        return preferences.of(all.stream().map(Notification::accountId).distinct().toList());
+        return preferences.of(notifications.stream().map(Notification::accountId).distinct().toList());
     }
 
-    private Map<AccountInSpace, AccountStanding> standings(List<Notification> all) {
+    private Map<AccountInSpace, AccountStanding> standings(List<Notification> notifications) {
         Stream<AccountInSpace> requesters =
-                all.stream()
+                notifications.stream()
                         .filter(one -> one.news().kind() == NotificationKind.JOIN_REQUESTED)
                         .map(PresentFacts::actor);
         List<AccountInSpace> people =
-                Stream.concat(all.stream().map(PresentFacts::reader), requesters).toList();
+                Stream.concat(notifications.stream().map(PresentFacts::reader), requesters).toList();
         List<AccountStanding> found =
                 BulkCalls.of(
                         people, some -> users.standings(new StandingsRequest(some)).standings());
@@ -102,13 +102,13 @@ public class PresentFactsReader {
                                 one -> one));
     }
 
-    private Set<UUID> missingVoters(List<Notification> all, UUID proposalId) {
+    private Set<UUID> missingVoters(List<Notification> notifications, UUID proposalId) {
         Set<UUID> missing = new HashSet<>();
         for (NotificationKind kind :
                 List.of(NotificationKind.VOTE_OPENED, NotificationKind.VOTE_ENDS_SOON)) {
             List<UUID> readers =
                     readers(
-                            all,
+                            notifications,
                             news ->
                                     news.kind() == kind
                                             && !news.isWithdrawal()
@@ -128,36 +128,36 @@ public class PresentFactsReader {
         return missing;
     }
 
-    private Map<UUID, CommentState> comments(List<Notification> all) {
+    private Map<UUID, CommentState> comments(List<Notification> notifications) {
         List<UUID> ids =
-                all.stream().flatMap(one -> Stream.ofNullable(one.news().commentId())).toList();
+                notifications.stream().flatMap(one -> Stream.ofNullable(one.news().commentId())).toList();
         List<CommentState> found =
                 BulkCalls.of(ids, some -> discussions.comments(new IdsRequest(some)));
         return found.stream().collect(Collectors.toMap(CommentState::id, comment -> comment));
     }
 
-    private Set<AccountInSpace> mutes(List<Notification> all) {
+    private Set<AccountInSpace> mutes(List<Notification> notifications) {
         List<UUID> readers =
                 readers(
-                        all,
+                        notifications,
                         news ->
                                 news.variant() == Variant.MUTED
                                         || news.variant() == Variant.UNMUTED);
         return Set.copyOf(BulkCalls.of(readers, some -> discussions.mutes(new IdsRequest(some))));
     }
 
-    private Set<Edge> delegations(List<Notification> all) {
+    private Set<Edge> delegations(List<Notification> notifications) {
         List<Edge> given =
-                all.stream()
+                notifications.stream()
                         .filter(one -> one.news().variant() == Variant.GIVEN)
                         .map(PresentFacts::delegation)
                         .toList();
         return Set.copyOf(BulkCalls.of(given, delegations::among));
     }
 
-    private static List<UUID> readers(List<Notification> all, Predicate<NotificationEvent> of) {
-        return all.stream()
-                .filter(one -> of.test(one.news()))
+    private static List<UUID> readers(List<Notification> notifications, Predicate<NotificationEvent> filter) {
+        return notifications.stream()
+                .filter(one -> filter.test(one.news()))
                 .map(Notification::accountId)
                 .toList();
     }

@@ -54,39 +54,39 @@ class MailFactsReader {
     }
 
     /** The facts for these notifications, each of which is in a mail. */
-    MailFacts about(List<Notification> all) {
-        Set<UUID> people = new HashSet<>(ids(all, NotificationEvent::actorId));
-        all.forEach(notification -> people.add(notification.accountId()));
+    MailFacts about(List<Notification> batch) {
+        Set<UUID> people = new HashSet<>(ids(batch, NotificationEvent::actorId));
+        batch.forEach(notification -> people.add(notification.accountId()));
         return new MailFacts(
-                all.stream()
+                batch.stream()
                         .collect(
                                 Collectors.groupingBy(notification ->
                                         Objects.requireNonNull(notification.mailId()))),
-                spaces.names(ids(all, NotificationEvent::spaceId)),
-                proposals.find(ids(all, NotificationEvent::proposalId)),
+                spaces.names(ids(batch, NotificationEvent::spaceId)),
+                proposals.find(ids(batch, NotificationEvent::proposalId)),
                 contacts.of(people),
-                timeZones.timeZones(ids(all, NotificationEvent::spaceId)),
-                contacts.links(ids(all, NotificationEvent::linkId)),
+                timeZones.timeZones(ids(batch, NotificationEvent::spaceId)),
+                contacts.links(ids(batch, NotificationEvent::linkId)),
                 BatchLookup.byId(results::find),
-                BatchLookup.byId(proposalId -> ballotPaths(proposalId, all)));
+                BatchLookup.byId(proposalId -> ballotPaths(proposalId, batch)));
     }
 
     /** Fetches all readers' ballot links in one call. A batch has at most 1,000 readers. */
-    private Map<UUID, String> ballotPaths(UUID proposalId, List<Notification> all) {
-        List<Notification> asking =
-                all.stream()
+    private Map<UUID, String> ballotPaths(UUID proposalId, List<Notification> batch) {
+        List<Notification> withPersonalLink =
+                batch.stream()
                         .filter(one -> MailButtons.hasPersonalLink(one.news()))
                         .filter(one -> proposalId.equals(one.news().proposalId()))
                         .toList();
         return contacts.ballotLinks(
-                Objects.requireNonNull(asking.getFirst().news().spaceId()),
+                Objects.requireNonNull(withPersonalLink.getFirst().news().spaceId()),
                 proposalId,
-                asking.stream().map(Notification::accountId).distinct().toList());
+                withPersonalLink.stream().map(Notification::accountId).distinct().toList());
     }
 
     private static Set<UUID> ids(
-            List<Notification> all, Function<NotificationEvent, @Nullable UUID> id) {
-        return all.stream()
+            List<Notification> batch, Function<NotificationEvent, @Nullable UUID> id) {
+        return batch.stream()
                 .map(notification -> id.apply(notification.news()))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());

@@ -32,7 +32,7 @@ class NotificationMailComposer {
     private static final int MAX_ITEMS = 50;
 
     /** A summary's subject lists titles up to this length, but always the first title. */
-    private static final int MAX_SUBJECT = 100;
+    private static final int MAX_SUBJECT_LENGTH = 100;
 
     private final Phrases phrases;
     private final MailItems mailItems;
@@ -115,7 +115,7 @@ class NotificationMailComposer {
         StringBuilder titles = new StringBuilder(items.getFirst().title());
         int named = 1;
         while (named < items.size()
-                && titles.length() + items.get(named).title().length() <= MAX_SUBJECT) {
+                && titles.length() + items.get(named).title().length() <= MAX_SUBJECT_LENGTH) {
             titles.append(" · ").append(items.get(named++).title());
         }
         return named == count

@@ -58,9 +58,9 @@ public class MeetingFactsReader {
             Meeting meeting, MeetingMailKind kind, List<UUID> memberIds, List<UUID> otherIds) {
         UUID spaceId = meeting.spaceId();
         SpaceName space = spaces.names(List.of(spaceId)).get(spaceId);
-        boolean isClosing = kind == MeetingMailKind.RESULTS;
+        boolean isResultsMail = kind == MeetingMailKind.RESULTS;
         List<NamedBallot> cast =
-                isClosing
+                isResultsMail
                         ? BulkCalls.of(
                                 memberIds,
                                 some -> ballots.ballots(meeting.id(), new IdsRequest(some)))
@@ -70,7 +70,7 @@ public class MeetingFactsReader {
                 space == null ? null : space.name(),
                 timeZone(meeting),
                 kind.hasCalendar() ? meetings.calendar(meeting.id()) : null,
-                isClosing ? results(meeting) : Map.of(),
+                isResultsMail ? results(meeting) : Map.of(),
                 cast.stream().collect(Collectors.groupingBy(NamedBallot::voterId)),
                 contacts.of(
                         Stream.concat(

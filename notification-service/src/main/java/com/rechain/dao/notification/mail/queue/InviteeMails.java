@@ -46,19 +46,19 @@ public class InviteeMails {
     /** Queues a mail for each invitee who has an invitation link. Idempotent. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(NotificationEvent news, Collection<InviteeContact> invitees) {
-        List<UUID> reached =
+        List<UUID> invitationIds =
                 invitees.stream()
                         .filter(one -> one.linkId() != null)
                         .map(InviteeContact::invitationId)
                         .sorted()
                         .toList();
-        if (!reached.isEmpty()) {
+        if (!invitationIds.isEmpty()) {
             Instant now = clock.instant();
             Instant giveUpAt = now.plus(config.giveUpAfter());
             Sql insert =
                     Sql.of(ADD)
                             .rows(
-                                    reached,
+                                    invitationIds,
                                     one ->
                                             Sql.row(
                                                     mailId(news, one),

@@ -39,12 +39,12 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
 
     private static MailOutcome delayed(
             ClaimedMail mail, String why, boolean mayGiveUp, MailConfig config, Instant now) {
-        ExponentialBackoff pause =
+        ExponentialBackoff backoff =
                 new ExponentialBackoff(config.firstPause(), config.longestPause());
-        Instant next = now.plus(pause.after(mail.tries()));
+        Instant next = now.plus(backoff.after(mail.tries()));
         return mayGiveUp
                         && next.isAfter(mail.giveUpAt())
-                        && hasExhaustedRetries(mail, pause, config)
+                        && hasExhaustedRetries(mail, backoff, config)
                 ? ended(mail, "GIVEN_UP", why)
                 : retried(mail, "DELAYED", why, next);
     }
@@ -65,12 +65,12 @@ public record MailOutcome(ClaimedMail mail, String name, String remark, @Nullabl
 
     /** Sums only the backoff between the mail's own attempts, not its time in the queue. */
     private static boolean hasExhaustedRetries(
-            ClaimedMail mail, ExponentialBackoff pause, MailConfig config) {
-        Duration tried = Duration.ZERO;
+            ClaimedMail mail, ExponentialBackoff backoff, MailConfig config) {
+        Duration totalBackoff = Duration.ZERO;
         for (int failures = 1; failures <= mail.tries(); failures++) {
-            tried = tried.plus(pause.after(failures));
+            totalBackoff = totalBackoff.plus(backoff.after(failures));
         }
-        return tried.compareTo(config.giveUpAfter()) > 0;
+        return totalBackoff.compareTo(config.giveUpAfter()) > 0;
     }
 
     private static MailOutcome retried(ClaimedMail mail, String name, String why, Instant next) {

@@ -80,11 +80,11 @@ public class MailQueue {
     @Transactional(Transactional.TxType.MANDATORY)
     public void request(MailRequest mail) {
         Instant now = clock.instant();
-        Instant last = now.plus(config.giveUpAfter());
+        Instant latestGiveUpAt = now.plus(config.giveUpAfter());
         Instant expiresAt = mail.expiresAt();
-        Instant giveUpAt = expiresAt != null && expiresAt.isBefore(last) ? expiresAt : last;
+        Instant giveUpAt = expiresAt != null && expiresAt.isBefore(latestGiveUpAt) ? expiresAt : latestGiveUpAt;
         primary.call(connection -> {
-            rows.request(connection, mail, giveUpAt, now);
+            rows.insertRequested(connection, mail, giveUpAt, now);
             return mail;
         });
     }
@@ -128,12 +128,12 @@ public class MailQueue {
                         connection -> {
                             MailRateLimit.Verdict verdict =
                                     rateLimit.applyResults(connection, tried, now);
-                            boolean othersPass =
+                            boolean otherMailIsAccepted =
                                     isOtherMailAccepted(connection, verdict.tried(), now);
                             List<MailOutcome> outcomes =
                                     verdict.tried().stream()
                                             .map(one ->
-                                                    MailOutcome.of(one, othersPass, config, now))
+                                                    MailOutcome.of(one, otherMailIsAccepted, config, now))
                                             .toList();
                             rows.store(connection, outcomes, now);
                             reports.add(connection, outcomes);

@@ -49,29 +49,29 @@ class MailRateLimit {
     }
 
     /** Locks as many due mails as may be sent now, up to the given maximum. */
-    List<ClaimedMail> admit(Connection connection, int limit, Instant now, Instant until)
+    List<ClaimedMail> admit(Connection connection, int limit, Instant now, Instant leaseEnd)
             throws SQLException {
-        int rate = config.perMinute();
-        if (!config.enabled() || (rate == 0 && !isPaused(connection))) {
+        int mailsPerMinute = config.perMinute();
+        if (!config.enabled() || (mailsPerMinute == 0 && !isPaused(connection))) {
             sawPause = false;
-            return rows.due(connection, now, limit, until);
+            return rows.lockDue(connection, now, limit, leaseEnd);
         }
         SendingState state = read(connection, LOCK);
         sawPause = state.isPaused();
-        int allowed = (int) Math.min(limit, state.allowed(rate, now));
+        int allowed = (int) Math.min(limit, state.allowed(mailsPerMinute, now));
         if (allowed == 0) {
             return List.of();
         }
         if (state.isPaused()) {
-            List<ClaimedMail> probe = rows.probe(connection, now, until);
+            List<ClaimedMail> probe = rows.lockProbe(connection, now, leaseEnd);
             if (!probe.isEmpty()) {
                 write(connection, state.probing(probe.getFirst()));
             }
             return probe;
         }
-        List<ClaimedMail> mails = rows.due(connection, now, allowed, until);
-        if (!mails.isEmpty() && rate > 0) {
-            write(connection, state.claimed(mails.size(), rate, now));
+        List<ClaimedMail> mails = rows.lockDue(connection, now, allowed, leaseEnd);
+        if (!mails.isEmpty() && mailsPerMinute > 0) {
+            write(connection, state.claimed(mails.size(), mailsPerMinute, now));
         }
         return mails;
     }
@@ -87,7 +87,7 @@ class MailRateLimit {
         SendingState state = before;
         List<AttemptedMail> judged = new ArrayList<>();
         for (AttemptedMail one : tried) {
-            AttemptedMail blamed = before.isPaused() ? one : blameMail(one);
+            AttemptedMail blamed = before.isPaused() ? one : rejectIfPausedBefore(one);
             SendingState next = state.after(blamed, config, now);
             log(state, next, blamed.result());
             judged.add(blamed);
@@ -101,7 +101,7 @@ class MailRateLimit {
      * Treats a mail that pauses the queue for a second time as rejected: the server accepted other
      * mail in between, so the SMTP account is not the cause.
      */
-    private static AttemptedMail blameMail(AttemptedMail tried) {
+    private static AttemptedMail rejectIfPausedBefore(AttemptedMail tried) {
         return tried.result() instanceof SendResult.Paused(String why, boolean mayBeThisMail)
                         && mayBeThisMail
                         && tried.mail().causedPause()

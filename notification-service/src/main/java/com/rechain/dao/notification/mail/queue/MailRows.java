@@ -76,7 +76,7 @@ class MailRows {
     /** The number of waiting mails, and when the oldest was queued (null if there are none). */
     record Waiting(long number, @Nullable Instant oldest) {}
 
-    void request(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
+    void insertRequested(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
             throws SQLException {
         Sql.of(REQUEST)
                 .with(mail.id(), mail.kind(), mail.accountId(), mail.address(), mail.locale())
@@ -106,22 +106,22 @@ class MailRows {
     /**
      * Locks mails that are due, urgent ones first. They must be claimed in the same transaction.
      */
-    List<ClaimedMail> due(Connection connection, Instant now, int limit, Instant claimedUntil)
+    List<ClaimedMail> lockDue(Connection connection, Instant now, int limit, Instant claimedUntil)
             throws SQLException {
-        return due(connection, OLDEST, now, limit, claimedUntil);
+        return lockDue(connection, OLDEST, now, limit, claimedUntil);
     }
 
     /**
      * Locks one due mail to test a paused queue. Prefers the newest that has not caused a pause,
      * because the next one in line may come from the same list of bad addresses.
      */
-    List<ClaimedMail> probe(Connection connection, Instant now, Instant claimedUntil)
+    List<ClaimedMail> lockProbe(Connection connection, Instant now, Instant claimedUntil)
             throws SQLException {
-        List<ClaimedMail> other = due(connection, PROBE, now, 1, claimedUntil);
-        return other.isEmpty() ? due(connection, now, 1, claimedUntil) : other;
+        List<ClaimedMail> other = lockDue(connection, PROBE, now, 1, claimedUntil);
+        return other.isEmpty() ? lockDue(connection, now, 1, claimedUntil) : other;
     }
 
-    private List<ClaimedMail> due(
+    private List<ClaimedMail> lockDue(
             Connection connection, String query, Instant now, int limit, Instant claimedUntil)
             throws SQLException {
         List<ClaimedMail> mails = new ArrayList<>();

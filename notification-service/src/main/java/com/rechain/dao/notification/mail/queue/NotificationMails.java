@@ -25,7 +25,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class NotificationMails {
-    private static final int BATCH = 1_000;
+    private static final int BATCH_SIZE = 1_000;
     // Admits one instance at a time: two could split a person's notifications into two mails.
     private static final String LOCK =
             "SELECT id FROM installation WHERE id = 1 FOR UPDATE SKIP LOCKED";
@@ -39,7 +39,7 @@ public class NotificationMails {
             "UPDATE notification SET mail_at = NULL, mail_id = CASE account_id";
 
     /** Kept small, because the database compares each row with every case of the statement. */
-    private static final int ASSIGNED_AT_ONCE = 100;
+    private static final int ROWS_PER_UPDATE = 100;
 
     private final Primary primary;
     private final MailRows rows;
@@ -79,25 +79,25 @@ public class NotificationMails {
                 return 0;
             }
             List<Due> due = due(connection, now);
-            Map<UUID, UUID> mails = new LinkedHashMap<>();
-            due.forEach(one -> mails.computeIfAbsent(one.accountId(), _ -> Ids.next()));
-            if (mails.isEmpty()) {
+            Map<UUID, UUID> mailIdByAccount = new LinkedHashMap<>();
+            due.forEach(one -> mailIdByAccount.computeIfAbsent(one.accountId(), _ -> Ids.next()));
+            if (mailIdByAccount.isEmpty()) {
                 return 0;
             }
             List<NewMail> added = new ArrayList<>();
-            mails.forEach((account, mail) -> added.add(new NewMail(mail, account)));
+            mailIdByAccount.forEach((account, mail) -> added.add(new NewMail(mail, account)));
             rows.add(connection, added, now.plus(config.giveUpAfter()), now);
-            assignToMails(connection, due, mails);
-            return mails.size();
+            assignToMails(connection, due, mailIdByAccount);
+            return mailIdByAccount.size();
         });
     }
 
     private static List<Due> due(Connection connection, Instant now) throws SQLException {
         List<Due> due =
                 Sql.of(DUE)
-                        .with(now, BATCH)
+                        .with(now, BATCH_SIZE)
                         .list(connection, row -> new Due(Columns.id(row, 1), Columns.id(row, 2)));
-        if (due.size() < BATCH) {
+        if (due.size() < BATCH_SIZE) {
             return due;
         }
         // The limit may have cut off the last person's notifications, which belong in one mail.
@@ -106,13 +106,13 @@ public class NotificationMails {
         return complete.isEmpty() ? due : complete;
     }
 
-    private static void assignToMails(Connection connection, List<Due> due, Map<UUID, UUID> mails)
+    private static void assignToMails(Connection connection, List<Due> due, Map<UUID, UUID> mailIdByAccount)
             throws SQLException {
-        for (int from = 0; from < due.size(); from += ASSIGNED_AT_ONCE) {
-            List<Due> some = due.subList(from, Math.min(due.size(), from + ASSIGNED_AT_ONCE));
+        for (int from = 0; from < due.size(); from += ROWS_PER_UPDATE) {
+            List<Due> some = due.subList(from, Math.min(due.size(), from + ROWS_PER_UPDATE));
             Sql assign = Sql.of(ASSIGN_TO_MAIL);
             some.forEach(one ->
-                    assign.add(" WHEN ? THEN ?", one.accountId(), mails.get(one.accountId())));
+                    assign.add(" WHEN ? THEN ?", one.accountId(), mailIdByAccount.get(one.accountId())));
             assign.add(" END WHERE ")
                     .add(
                             Sql.joined(

@@ -34,12 +34,12 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
         }
         return nextAt.isAfter(now)
                 ? 0
-                : Duration.between(start(now), now).dividedBy(interval(perMinute)) + 1;
+                : Duration.between(allowanceStart(now), now).dividedBy(interval(perMinute)) + 1;
     }
 
     /** The state after {@code mails} were claimed at a limited rate. */
     SendingState claimed(int mails, int perMinute, Instant now) {
-        return new SendingState(start(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
+        return new SendingState(allowanceStart(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
     }
 
     /** The state after a probe was claimed. If its sender crashes, the next waits out the lease. */
@@ -68,7 +68,7 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
                 now, tried.result() instanceof SendResult.Sent ? 0 : failures, null);
     }
 
-    private Instant start(Instant now) {
+    private Instant allowanceStart(Instant now) {
         Instant earliest = now.minus(BURST);
         return nextAt.isBefore(earliest) ? earliest : nextAt;
     }

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 public class MailButtons {
     private final Phrases phrases;
     private final String publicUrl;
-    private final Optional<String> ownProposalPath;
+    private final Optional<String> customProposalPath;
 
     public MailButtons(
             Phrases phrases,
@@ -30,7 +30,7 @@ public class MailButtons {
             @ConfigProperty(name = "dao.public-url") String publicUrl) {
         this.phrases = phrases;
         this.publicUrl = publicUrl.replaceAll("/+$", "");
-        this.ownProposalPath = config.proposalPath();
+        this.customProposalPath = config.proposalPath();
     }
 
     /** A button with the phrase {@code key} as its text, linking to a path of the platform. */
@@ -41,7 +41,7 @@ public class MailButtons {
     /** The button to an anchor on a proposal's page. A custom proposal URL has no anchors. */
     public Link toProposal(UUID id, String fragment, Language language, String key) {
         String path =
-                ownProposalPath
+                customProposalPath
                         .map(own -> own.replace("{id}", id.toString()))
                         .orElse("/p/" + id + fragment);
         return to(path, language, key);
@@ -86,7 +86,7 @@ public class MailButtons {
 
     /** Personal links need our web app, so a custom front end turns them off. */
     public boolean offersPersonalLinks() {
-        return ownProposalPath.isEmpty();
+        return customProposalPath.isEmpty();
     }
 
     /** The button for news about a proposal, linking to the reader's personal URL path. */

@@ -34,7 +34,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class MailDispatch {
     private static final Logger LOG = Logger.getLogger(MailDispatch.class);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration STORE_RETRY_DELAY = Duration.ofMillis(200);
 
     /** Claiming more would delay urgent mails, and composed texts would become stale. */
     private static final int CLAIMED_PER_CONNECTION = 10;
@@ -83,12 +83,12 @@ class MailDispatch {
      */
     void run(IntFunction<List<ClaimedMail>> claim) throws InterruptedException {
         BlockingQueue<AttemptedMail> results = new LinkedBlockingQueue<>();
-        long nextClaim = System.nanoTime();
+        long nextClaimNanos = System.nanoTime();
         boolean warned = false;
         int inFlight = 0;
         try (ExecutorService threads = Executors.newCachedThreadPool(THREADS)) {
             do {
-                if (inFlight <= batch / 2 && System.nanoTime() - nextClaim >= 0) {
+                if (inFlight <= batch / 2 && System.nanoTime() - nextClaimNanos >= 0) {
                     int pausesBefore = pauses.get();
                     List<ClaimedMail> mails = claim.apply(batch - inFlight);
                     Function<ClaimedMail, ComposeOutcome> writer = composer.writerOf(mails);
@@ -97,7 +97,7 @@ class MailDispatch {
                                     () -> results.add(composeAndSend(mail, writer, pausesBefore))));
                     inFlight += mails.size();
                     if (mails.isEmpty()) {
-                        nextClaim = System.nanoTime() + config.every().toNanos();
+                        nextClaimNanos = System.nanoTime() + config.every().toNanos();
                     }
                 }
                 List<AttemptedMail> tried = inFlight > 0 ? awaitResults(results) : List.of();
@@ -107,7 +107,7 @@ class MailDispatch {
                     store(tried);
                     inFlight -= tried.size();
                 }
-            } while (inFlight > 0 || System.nanoTime() - nextClaim >= 0);
+            } while (inFlight > 0 || System.nanoTime() - nextClaimNanos >= 0);
         }
     }
 
@@ -181,13 +181,13 @@ class MailDispatch {
      * again after that.
      */
     private void store(List<AttemptedMail> tried) throws InterruptedException {
-        Instant end = tried.getFirst().mail().claimedUntil();
+        Instant leaseEnd = tried.getFirst().mail().claimedUntil();
         while (true) {
             try {
                 queue.recordResults(tried);
                 return;
             } catch (RuntimeException e) {
-                if (!clock.instant().isBefore(end)) {
+                if (!clock.instant().isBefore(leaseEnd)) {
                     LOG.errorf(
                             e,
                             "Failed to store the results of %d mails; they may be sent again",
@@ -196,7 +196,7 @@ class MailDispatch {
                 }
                 LOG.warnf("Failed to store the results of mails; will retry: %s", e);
             }
-            TimeUnit.MILLISECONDS.sleep(PAUSE.toMillis());
+            TimeUnit.MILLISECONDS.sleep(STORE_RETRY_DELAY.toMillis());
         }
     }
 }

@@ -65,11 +65,11 @@ public class MailScheduler {
         if (config.enabled()) {
             dispatch.run(this::claim);
         } else {
-            drop();
+            dropAllDue();
         }
     }
 
-    private void drop() {
+    private void dropAllDue() {
         List<ClaimedMail> mails = claim(config.batch());
         while (!mails.isEmpty()) {
             queue.recordResults(

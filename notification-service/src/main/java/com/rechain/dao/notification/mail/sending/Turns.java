@@ -20,17 +20,17 @@ final class Turns {
     }
 
     <T> T runLimited(Supplier<T> work) {
-        boolean hasTurn = awaitTurn();
+        boolean hasPermit = tryAcquirePermit();
         try {
             return work.get();
         } finally {
-            if (hasTurn) {
+            if (hasPermit) {
                 permits.release();
             }
         }
     }
 
-    private boolean awaitTurn() {
+    private boolean tryAcquirePermit() {
         try {
             return permits.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 @Singleton
 class AccessTokens {
     private static final String MICROSOFT_SCOPE = "https://outlook.office365.com/.default";
-    private static final int LARGEST_RESPONSE = 64 * 1024;
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
     private static final long DEFAULT_LIFETIME_SECONDS = 300;
     private static final long MAX_LIFETIME_SECONDS = Duration.ofDays(1).toSeconds();
 
@@ -66,7 +66,7 @@ class AccessTokens {
     synchronized String current() throws IOException {
         if (!hasValidToken()) {
             Instant requestedAt = clock.instant();
-            JsonNode granted = grant(requestToken());
+            JsonNode granted = parseTokenResponse(requestToken());
             long seconds = granted.path("expires_in").asLong(DEFAULT_LIFETIME_SECONDS);
             renewAt =
                     requestedAt.plusSeconds(Math.clamp(seconds, 0, MAX_LIFETIME_SECONDS) * 9 / 10);
@@ -102,7 +102,7 @@ class AccessTokens {
             return HttpCalls.send(
                     http,
                     request,
-                    BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_RESPONSE),
+                    BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES),
                     timeout);
         } catch (IOException e) {
             throw new IOException("No OAuth token from " + request.uri().getHost(), e);
@@ -134,7 +134,7 @@ class AccessTokens {
                 .build();
     }
 
-    private JsonNode grant(HttpResponse<String> response) throws IOException {
+    private JsonNode parseTokenResponse(HttpResponse<String> response) throws IOException {
         JsonNode body = parse(response.body());
         if (response.statusCode() == 200 && !body.path("access_token").asText("").isEmpty()) {
             return body;

@@ -26,7 +26,7 @@ class SmtpClient implements AutoCloseable {
     private final Session session;
     private final AccessTokens tokens;
     private final RecentReplies replies = new RecentReplies();
-    private final Deque<Idle> newestFirst = new ConcurrentLinkedDeque<>();
+    private final Deque<Idle> idleNewestFirst = new ConcurrentLinkedDeque<>();
 
     private record Idle(SmtpConnection connection, long sinceNanos) {}
 
@@ -44,7 +44,7 @@ class SmtpClient implements AutoCloseable {
     }
 
     SendResult send(MimeMail mail, SendListener listener) {
-        Idle idle = newestFirst.pollFirst();
+        Idle idle = idleNewestFirst.pollFirst();
         boolean mayBeStale = idle != null || tokens.hasValidToken();
         Optional<SmtpFailure> failure =
                 sendOver(idle == null ? newConnection() : idle.connection(), mail, listener);
@@ -78,8 +78,8 @@ class SmtpClient implements AutoCloseable {
             SmtpConnection connection, MimeMail mail, SendListener listener) {
         boolean reusable = false;
         try {
-            MailAddress good = replies.goodRecipient().orElse(mail.from());
-            Optional<SmtpFailure> failure = connection.send(mail, good, listener);
+            MailAddress knownGoodRecipient = replies.goodRecipient().orElse(mail.from());
+            Optional<SmtpFailure> failure = connection.send(mail, knownGoodRecipient, listener);
             if (failure.filter(SmtpFailure::refusesSignIn).isPresent()) {
                 tokens.invalidate();
             }
@@ -87,7 +87,7 @@ class SmtpClient implements AutoCloseable {
             return failure;
         } finally {
             if (reusable) {
-                newestFirst.addFirst(new Idle(connection, System.nanoTime()));
+                idleNewestFirst.addFirst(new Idle(connection, System.nanoTime()));
             } else {
                 connection.discard();
             }
@@ -95,9 +95,9 @@ class SmtpClient implements AutoCloseable {
     }
 
     private void closeIdle(Duration longerThan) {
-        for (Idle idle : newestFirst) {
+        for (Idle idle : idleNewestFirst) {
             if (System.nanoTime() - idle.sinceNanos() >= longerThan.toNanos()
-                    && newestFirst.remove(idle)) {
+                    && idleNewestFirst.remove(idle)) {
                 idle.connection().discard();
             }
         }

@@ -41,20 +41,20 @@ final class SmtpConnection extends SMTPTransport {
     /**
      * Sends a mail, connecting first if needed. Returns empty if the server accepted it.
      *
-     * @param good a known valid recipient, to test whether a rejection is specific to this mail's
+     * @param knownGoodRecipient a known valid recipient, to test whether a rejection is specific to this mail's
      *     recipient
      */
     synchronized Optional<SmtpFailure> send(
-            MimeMail mail, MailAddress good, SendListener listener) {
+            MimeMail mail, MailAddress knownGoodRecipient, SendListener listener) {
         try {
             if (step == Step.CONNECT) {
                 signIn(mail.from());
             }
-            envelope(mail.from(), mail.to());
-            content(mail.source(), listener);
+            sendEnvelope(mail.from(), mail.to());
+            sendContent(mail.source(), listener);
             return Optional.empty();
         } catch (MessagingException | IOException e) {
-            return Optional.of(failure(e, mail.to(), good));
+            return Optional.of(failure(e, mail.to(), knownGoodRecipient));
         } finally {
             waiting = null;
         }
@@ -85,33 +85,33 @@ final class SmtpConnection extends SMTPTransport {
         }
     }
 
-    private SmtpFailure failure(Exception cause, MailAddress to, MailAddress good) {
+    private SmtpFailure failure(Exception cause, MailAddress to, MailAddress knownGoodRecipient) {
         boolean replied = refusal != null;
         String text = tokens.withoutSecrets(refusal != null ? refusal : causeOf(cause));
         SmtpFailure failure = new SmtpFailure(step, replied, text, false);
         return step == Step.RECIPIENT && failure.result() instanceof SendResult.Rejected
-                ? new SmtpFailure(step, replied, text, lacksUtf8For(to) || wouldAccept(good))
+                ? new SmtpFailure(step, replied, text, lacksUtf8For(to) || wouldAccept(knownGoodRecipient))
                 : failure;
     }
 
     /** Tests a recipient. Nothing is delivered, because the session ends without DATA. */
     private boolean wouldAccept(MailAddress recipient) {
         try {
-            command("RCPT TO:<" + recipient.text() + ">");
+            sendOrThrow("RCPT TO:<" + recipient.text() + ">");
             return true;
         } catch (MessagingException _) {
             return false;
         }
     }
 
-    private void envelope(MailAddress from, MailAddress to) throws MessagingException {
+    private void sendEnvelope(MailAddress from, MailAddress to) throws MessagingException {
         begin(Step.SENDER);
         requireUtf8For(from, "553 5.1.7");
         boolean utf8 = (from.needsUtf8() || to.needsUtf8()) && supportsExtension("SMTPUTF8");
-        command("MAIL FROM:<" + from.text() + ">" + (utf8 ? " SMTPUTF8" : ""));
+        sendOrThrow("MAIL FROM:<" + from.text() + ">" + (utf8 ? " SMTPUTF8" : ""));
         begin(Step.RECIPIENT);
         requireUtf8For(to, "553 5.1.3");
-        command("RCPT TO:<" + to.text() + ">");
+        sendOrThrow("RCPT TO:<" + to.text() + ">");
     }
 
     /** Without SMTPUTF8, a server may damage the address instead of refusing it. */
@@ -126,7 +126,7 @@ final class SmtpConnection extends SMTPTransport {
         return address.needsUtf8() && !supportsExtension("SMTPUTF8");
     }
 
-    private void content(byte[] source, SendListener listener)
+    private void sendContent(byte[] source, SendListener listener)
             throws MessagingException, IOException {
         begin(Step.CONTENT);
         data().write(source);
@@ -142,7 +142,7 @@ final class SmtpConnection extends SMTPTransport {
         refusal = null;
     }
 
-    private void command(String line) throws MessagingException {
+    private void sendOrThrow(String line) throws MessagingException {
         if (simpleCommand(line.getBytes(UTF_8)) / 100 != 2) {
             throw new MessagingException(getLastServerResponse());
         }
@@ -166,11 +166,11 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Waits through several timeouts, because a retry could deliver the mail twice. */
     private int awaitAcceptance(SendListener listener) throws MessagingException {
-        for (long left = config.acceptTimeout().dividedBy(config.timeout()); ; left--) {
+        for (long timeoutsLeft = config.acceptTimeout().dividedBy(config.timeout()); ; timeoutsLeft--) {
             try {
                 return super.readServerResponse();
             } catch (MessagingException e) {
-                if (left <= 1 || !(e.getCause() instanceof SocketTimeoutException)) {
+                if (timeoutsLeft <= 1 || !(e.getCause() instanceof SocketTimeoutException)) {
                     throw e;
                 }
                 listener.stillWaiting();

@@ -19,12 +19,12 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
 
     List<String> turnout() {
         VoteResult.Cast cast = result.cast();
-        VoteResult.Eligible all = result.eligible();
+        VoteResult.Eligible eligible = result.eligible();
         long inPerson =
                 Long.parseLong(cast.ballots())
-                        - Long.parseLong(Objects.requireNonNullElse(all.proxyBallots(), "0"));
-        String represented = Objects.requireNonNullElse(all.represented(), "0");
-        VoteResult.Present present = all.present();
+                        - Long.parseLong(Objects.requireNonNullElse(eligible.proxyBallots(), "0"));
+        String represented = Objects.requireNonNullElse(eligible.represented(), "0");
+        VoteResult.Present present = eligible.present();
         Map<String, String> values =
                 Map.of(
                         "present",
@@ -32,13 +32,13 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
                         "ballots",
                         number(Long.toString(inPerson), WeightScale.PLAIN),
                         "voters",
-                        number(all.voters(), WeightScale.PLAIN),
+                        number(eligible.voters(), WeightScale.PLAIN),
                         "count",
                         number(represented, WeightScale.PLAIN),
                         "votes",
                         number(cast.weight(), weights),
                         "all",
-                        number(all.weight(), weights),
+                        number(eligible.weight(), weights),
                         "unit",
                         Objects.requireNonNullElse(weights.unit(), ""));
         List<String> keys =
@@ -46,7 +46,7 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
         if (present == null && !represented.equals("0")) {
             keys.add("result.represented");
         }
-        if (!isOneEach(cast.weight(), cast.ballots()) || !isOneEach(all.weight(), all.voters())) {
+        if (!hasWeightOnePerPerson(cast.weight(), cast.ballots()) || !hasWeightOnePerPerson(eligible.weight(), eligible.voters())) {
             keys.add(weights.unit() == null ? "result.turnout.weighted" : "result.turnout.unit");
         }
         return keys.stream().map(key -> phrases.text(language, key, values)).toList();
@@ -85,7 +85,7 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
         return language.number(scale.amount(new BigDecimal(value)), Math.max(2, scale.decimals()));
     }
 
-    private boolean isOneEach(String weight, String people) {
+    private boolean hasWeightOnePerPerson(String weight, String people) {
         return new BigInteger(weight).equals(new BigInteger(people).multiply(weights.one()));
     }
 }

@@ -26,8 +26,8 @@ public record Notification(
         return knownSpaceName != null || present == null ? knownSpaceName : present.name();
     }
 
-    public Notification as(NotificationKind kind) {
+    public Notification withKind(NotificationKind kind) {
         return new Notification(
-                id, accountId, news.as(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);
+                id, accountId, news.withKind(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);
     }
 }

@@ -24,7 +24,7 @@ public record NotificationEvent(
         @Nullable String reason,
         @Nullable UUID linkId,
         @Nullable ChangedValue change) {
-    private static final int LONGEST_REASON = 500;
+    private static final int MAX_REASON_LENGTH = 500;
 
     public NotificationEvent {
         reason = reason == null ? null : shortened(reason);
@@ -53,11 +53,11 @@ public record NotificationEvent(
         return variant == Variant.WITHDRAWAL || variant == Variant.WITHDRAWAL_CHANGEABLE;
     }
 
-    public NotificationEvent as(NotificationKind other) {
+    public NotificationEvent withKind(NotificationKind other) {
         return with(copy -> copy.kind = other);
     }
 
-    public NotificationEvent about(UUID subject) {
+    public NotificationEvent withSubject(UUID subject) {
         return with(copy -> copy.subjectId = subject);
     }
 
@@ -77,11 +77,11 @@ public record NotificationEvent(
         return with(copy -> copy.reason = why);
     }
 
-    public NotificationEvent answeredBy(@Nullable UUID link) {
+    public NotificationEvent withLink(@Nullable UUID link) {
         return with(copy -> copy.linkId = link);
     }
 
-    public NotificationEvent from(String before, String after) {
+    public NotificationEvent withChange(String before, String after) {
         return with(copy -> copy.change = new ChangedValue(before, after));
     }
 
@@ -114,8 +114,8 @@ public record NotificationEvent(
     }
 
     private static String shortened(String text) {
-        return text.codePointCount(0, text.length()) <= LONGEST_REASON
+        return text.codePointCount(0, text.length()) <= MAX_REASON_LENGTH
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, LONGEST_REASON - 1)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, MAX_REASON_LENGTH - 1)) + "…";
     }
 }

@@ -31,7 +31,7 @@ record Announcement(
         return Objects.requireNonNull(news.proposalId(), "An announcement has a proposal");
     }
 
-    Announcement continued(UUID until, Instant lease) {
+    Announcement atNextPage(UUID until, Instant lease) {
         return new Announcement(id, news, handles, until, lease);
     }
 }

@@ -137,7 +137,7 @@ public class Announcements {
         }
         notifyMembers(announcement, page.ids());
         notifyInvitees(announcement, page.invitees().values());
-        return next == null ? Optional.empty() : Optional.of(announcement.continued(next, until));
+        return next == null ? Optional.empty() : Optional.of(announcement.atNextPage(next, until));
     }
 
     private void notifyInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
@@ -154,7 +154,7 @@ public class Announcements {
         NotificationEvent news = announcement.news();
         if (news.kind() == NotificationKind.MENTION) {
             // One notification per comment, even if the comment is also a reply or is edited.
-            NotificationEvent once = news.about(Objects.requireNonNull(news.commentId()));
+            NotificationEvent once = news.withSubject(Objects.requireNonNull(news.commentId()));
             notifications.notifyOrAdvance(once, people, NotificationKind.REPLY);
         } else {
             // A frozen electorate still includes people who have left the space since.

@@ -90,14 +90,14 @@ public class Announcer {
         }
         // Import the space first, so that members who left before the installation are skipped.
         spaces.importIfMissing(announcement.spaceId());
-        return announcements.notifyPage(announcement, people(announcement, proposal.get()));
+        return announcements.notifyPage(announcement, nextRecipients(announcement, proposal.get()));
     }
 
     private boolean stillApplies(NotificationKind kind, KnownProposal proposal) {
         return !kind.asksToVote() || proposal.isOpenAt(clock.instant());
     }
 
-    private RecipientPage people(Announcement announcement, KnownProposal proposal) {
+    private RecipientPage nextRecipients(Announcement announcement, KnownProposal proposal) {
         UUID after = announcement.toldUntil();
         return switch (announcement.news().kind()) {
             case VOTE_OPENED ->
@@ -131,7 +131,7 @@ public class Announcer {
         RecipientPage page =
                 audiences.of(proposal).missing(proposal, announcement.toldUntil(), config.page());
         if (announcement.news().actorId() != null
-                || ReminderTime.ahead(proposal, clock.instant()).isEmpty()) {
+                || ReminderTime.regularIfUpcoming(proposal, clock.instant()).isEmpty()) {
             return page;
         }
         List<UUID> readers =

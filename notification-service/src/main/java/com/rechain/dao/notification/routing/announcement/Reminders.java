@@ -23,10 +23,10 @@ import java.util.UUID;
 @ApplicationScoped
 public class Reminders {
     /** The minimum time from any reminder to the next one that an admin requests. */
-    public static final Duration PAUSE = Duration.ofHours(4);
+    public static final Duration MIN_INTERVAL = Duration.ofHours(4);
 
     /** The scheduled reminder is skipped if an admin has sent one within this time. */
-    private static final Duration PLANNED_PAUSE = Duration.ofHours(1);
+    private static final Duration SCHEDULED_MIN_INTERVAL = Duration.ofHours(1);
 
     private static final int BATCH_SIZE = 50;
 
@@ -48,13 +48,13 @@ public class Reminders {
         due.stream()
                 .filter(proposal -> proposal.isOpenAt(now))
                 .filter(proposal ->
-                        ReminderTime.ahead(proposal, now).isPresent()
-                                || proposals.markReminded(proposal.id(), now, PLANNED_PAUSE))
+                        ReminderTime.regularIfUpcoming(proposal, now).isPresent()
+                                || proposals.markReminded(proposal.id(), now, SCHEDULED_MIN_INTERVAL))
                 .forEach(proposal -> announcements.add(reminder(proposal.id(), proposal)));
         return due.size();
     }
 
-    /** Sends a reminder for an admin, unless the last one was less than {@link #PAUSE} ago. */
+    /** Sends a reminder for an admin, unless the last one was less than {@link #MIN_INTERVAL} ago. */
     @Transactional
     public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
         if (!proposal.kind().sends(VoteMessage.REMINDER)) {
@@ -64,9 +64,9 @@ public class Reminders {
         if (!proposal.isOpenAt(now)) {
             return new RemindOutcome.NotOpen();
         }
-        if (!proposals.markReminded(proposal.id(), now, PAUSE)) {
+        if (!proposals.markReminded(proposal.id(), now, MIN_INTERVAL)) {
             Instant last = proposals.remindedAt(proposal.id()).orElse(now);
-            return new RemindOutcome.TooSoon(Duration.between(now, last.plus(PAUSE)));
+            return new RemindOutcome.TooSoon(Duration.between(now, last.plus(MIN_INTERVAL)));
         }
         // It needs a new subject id, because a person gets one notification for each subject.
         announcements.add(reminder(Ids.next(), proposal).by(adminId));

@@ -34,7 +34,7 @@ public class EventConsumer {
     }
 
     private void apply(ConsumerRecord<String, String> record) throws InterruptedException {
-        if (backfill.prepareIfNews(record)) {
+        if (backfill.backfillAndCheckIfNew(record)) {
             dispatcher.dispatch(record);
         }
     }

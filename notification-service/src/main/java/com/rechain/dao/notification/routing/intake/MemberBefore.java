@@ -24,14 +24,14 @@ record MemberBefore(
         int weightDecimals,
         @Nullable UUID changedBy) {
     /** Returns a notification event for each of role and weight that has changed. */
-    List<NotificationEvent> news(UUID eventId, UUID spaceId, String roleNow, String weightNow) {
+    List<NotificationEvent> changeEvents(UUID eventId, UUID spaceId, String newRole, String newWeight) {
         return Stream.of(
                         about(Variant.ROLE, eventId, spaceId)
-                                .from(EventFields.required(role, "before.role"), roleNow),
+                                .withChange(EventFields.required(role, "before.role"), newRole),
                         about(Variant.WEIGHT, eventId, spaceId)
-                                .from(
+                                .withChange(
                                         amount(EventFields.required(weight, "before.weight")),
-                                        amount(weightNow)))
+                                        amount(newWeight)))
                 .filter(MemberBefore::differs)
                 .toList();
     }

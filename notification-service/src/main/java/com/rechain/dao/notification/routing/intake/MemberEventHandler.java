@@ -107,7 +107,7 @@ public class MemberEventHandler implements EventHandler {
                             NotificationEvent.ofSpace(NotificationKind.INVITED, event.id(), spaceId)
                                     .by(facts.invitedBy())
                                     .because(nullIfBlank(facts.message()))
-                                    .answeredBy(facts.linkId()),
+                                    .withLink(facts.linkId()),
                             userId);
             case REQUESTED -> {
                 names.renew(spaceId, userId);
@@ -161,7 +161,7 @@ public class MemberEventHandler implements EventHandler {
                     joined(spaceId, required(facts.effectiveAt(), "effectiveAt")), List.of(userId));
         } else if (facts.before() != null) {
             facts.before()
-                    .news(
+                    .changeEvents(
                             event.id(),
                             spaceId,
                             required(facts.role(), "role"),

@@ -115,7 +115,7 @@ public class ProposalEventHandler implements EventHandler {
         if (!event.type().equals(PUBLISHED)) {
             return false;
         }
-        return read(event).map(facts -> addUnlessWebhooksWantIt(event, facts)).orElse(true);
+        return read(event).map(facts -> storeUnlessWebhookSubscribed(event, facts)).orElse(true);
     }
 
     /** Empty for a vote of a practice meeting, which this service neither stores nor announces. */
@@ -127,7 +127,7 @@ public class ProposalEventHandler implements EventHandler {
                 : Optional.of(facts);
     }
 
-    private boolean addUnlessWebhooksWantIt(Event event, ProposalFacts facts) {
+    private boolean storeUnlessWebhookSubscribed(Event event, ProposalFacts facts) {
         if (webhooks.isWanted(event, required(facts.spaceId(), "spaceId"))) {
             return false;
         }

@@ -170,7 +170,7 @@ public class TurnoutResource {
                             PlatformProblem.TOO_MANY_REQUESTS
                                     .with(
                                             "The last reminder was less than %d hours ago."
-                                                    .formatted(Reminders.PAUSE.toHours()))
+                                                    .formatted(Reminders.MIN_INTERVAL.toHours()))
                                     .retryAfter(wait));
         };
     }

@@ -45,27 +45,27 @@ final class ClaimRows {
      * Leases due deliveries, and records the start of an attempt for each. A delivery to a chat
      * that has responded with Retry-After is postponed instead.
      */
-    static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant until, int limit)
+    static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant leaseEnd, int limit)
             throws SQLException {
         List<ClaimedDelivery> claimed = new ArrayList<>();
         for (UUID id : Sql.of(DUE).with(now, limit).ids(connection)) {
             Optional<ClaimedDelivery> found =
-                    Sql.of(FIND).with(id).first(connection, row -> nextTry(row, until));
-            Optional<Instant> held =
+                    Sql.of(FIND).with(id).first(connection, row -> nextTry(row, leaseEnd));
+            Optional<Instant> pausedUntil =
                     found.map(one -> one.target().heldUntil()).filter(now::isBefore);
-            if (found.isPresent() && held.isEmpty()) {
-                Sql.of(CLAIM).with(until, id).update(connection);
+            if (found.isPresent() && pausedUntil.isEmpty()) {
+                Sql.of(CLAIM).with(leaseEnd, id).update(connection);
                 Sql.of(BEGIN).with(id, found.get().attempt(), now).update(connection);
                 claimed.add(found.get());
             } else {
                 // A delivery whose webhook was removed is never due again.
-                Sql.of(POSTPONE).with(held.orElse(null), id).update(connection);
+                Sql.of(POSTPONE).with(pausedUntil.orElse(null), id).update(connection);
             }
         }
         return claimed;
     }
 
-    private static ClaimedDelivery nextTry(ResultSet row, Instant until) throws SQLException {
+    private static ClaimedDelivery nextTry(ResultSet row, Instant leaseEnd) throws SQLException {
         return new ClaimedDelivery(
                 Columns.id(row, "id"),
                 Columns.id(row, "space_id"),
@@ -80,6 +80,6 @@ final class ClaimRows {
                 row.getString("body"),
                 row.getInt("tries") + 1,
                 row.getInt("attempt") + 1,
-                until);
+                leaseEnd);
     }
 }

@@ -63,7 +63,7 @@ public class Deliveries {
     /** Queues an event for the webhooks of its space, in the current transaction. */
     @Transactional(Transactional.TxType.MANDATORY)
     public void add(Event event, UUID spaceId) {
-        List<WebhookView> interested = interested(event, spaceId);
+        List<WebhookView> interested = subscribed(event, spaceId);
         primary.call(connection -> {
             for (WebhookView webhook : interested) {
                 DeliveryRows.add(
@@ -89,11 +89,11 @@ public class Deliveries {
 
     /** Whether any active webhook of the space subscribes to the event. */
     public boolean isWanted(Event event, UUID spaceId) {
-        return !interested(event, spaceId).isEmpty();
+        return !subscribed(event, spaceId).isEmpty();
     }
 
     /** The subscribed webhooks. A replayed event must not reach a webhook added after it. */
-    private List<WebhookView> interested(Event event, UUID spaceId) {
+    private List<WebhookView> subscribed(Event event, UUID spaceId) {
         return webhooks.of(spaceId).stream()
                 .filter(webhook -> webhook.active() && webhook.events().contains(event.type()))
                 .filter(webhook ->
@@ -129,17 +129,17 @@ public class Deliveries {
     @Transactional
     void recordResult(ClaimedDelivery delivery, WebhookResult result) {
         Instant now = clock.instant();
-        boolean again = result instanceof WebhookResult.Unsure && delivery.tries() < config.tries();
+        boolean willRetry = result instanceof WebhookResult.Unsure && delivery.tries() < config.tries();
         DeliveryState state =
                 result instanceof WebhookResult.Done
                         ? DeliveryState.DONE
-                        : again ? DeliveryState.WAITING : DeliveryState.FAILED;
+                        : willRetry ? DeliveryState.WAITING : DeliveryState.FAILED;
         metrics.counter("dao.webhooks", "state", state.name()).increment();
         ClaimedDelivery.Target target = delivery.target();
         boolean isChat = target.format().isChat();
         Duration requestedPause = isChat ? applyChatResponse(target, result, now) : Duration.ZERO;
-        Instant next =
-                again
+        Instant nextAttemptAt =
+                willRetry
                         ? now.plus(
                                 Collections.max(
                                         List.of(requestedPause, backoff.after(delivery.tries()))))
@@ -147,7 +147,7 @@ public class Deliveries {
         String detail =
                 isChat ? ChatAddress.withoutSecret(result.detail(), target.url()) : result.detail();
         primary.call(connection -> {
-            DeliveryRows.end(connection, delivery, result, detail, state, next, now);
+            DeliveryRows.end(connection, delivery, result, detail, state, nextAttemptAt, now);
             return delivery;
         });
     }
@@ -166,7 +166,7 @@ public class Deliveries {
         if (result instanceof WebhookResult.Unsure unsure && unsure.retryAfter().isPositive()) {
             Duration requestedPause =
                     Collections.min(List.of(unsure.retryAfter(), config.longestPause()));
-            webhooks.hold(chat.id(), chat.version(), now.plus(requestedPause));
+            webhooks.delayDeliveries(chat.id(), chat.version(), now.plus(requestedPause));
             return requestedPause;
         }
         return Duration.ZERO;

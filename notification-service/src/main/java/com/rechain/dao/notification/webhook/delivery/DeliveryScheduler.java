@@ -75,8 +75,8 @@ public class DeliveryScheduler {
 
     private boolean sendDue() {
         List<ClaimedDelivery> claimed = deliveries.claim();
-        try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-            claimed.forEach(delivery -> each.execute(() -> send(delivery)));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            claimed.forEach(delivery -> executor.execute(() -> send(delivery)));
         }
         return !claimed.isEmpty();
     }

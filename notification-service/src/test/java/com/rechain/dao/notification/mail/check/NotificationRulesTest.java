@@ -79,8 +79,8 @@ class NotificationRulesTest {
                 new Notification(COMMENT, READER, news, NOW, null, null, null, null);
         Contact ada = new Contact(READER, "ada@example.org", "en", null, "Ada", "ada");
 
-        assertThat(new NotificationRules(notification, ada, facts(holds)).isTrue()).isTrue();
-        assertThat(new NotificationRules(notification, ada, facts(fails)).isTrue()).isFalse();
+        assertThat(new NotificationRules(notification, ada, facts(holds)).isStillValid()).isTrue();
+        assertThat(new NotificationRules(notification, ada, facts(fails)).isStillValid()).isFalse();
     }
 
     @Test

@@ -13,11 +13,11 @@ import java.util.function.Predicate;
  */
 public record Oklch(double lightness, double chroma, double hue) {
     private static final double STEP = 0.005;
-    private static final double PALER = 0.98;
-    private static final double GREY = 0.001;
+    private static final double CHROMA_STEP_FACTOR = 0.98;
+    private static final double EPSILON = 0.001;
 
     public static Oklch of(Rgb color) {
-        double[] light = color.light();
+        double[] light = color.linearRgb();
         double l = Math.cbrt(mix(light, 0.4122214708, 0.5363325363, 0.0514459929));
         double m = Math.cbrt(mix(light, 0.2119034982, 0.6806995451, 0.1073969566));
         double s = Math.cbrt(mix(light, 0.0883024619, 0.2817188376, 0.6299787005));
@@ -57,11 +57,11 @@ public record Oklch(double lightness, double chroma, double hue) {
     /** Converts to sRGB. A colour outside of its gamut loses chroma until it fits. */
     public Rgb rgb() {
         Oklch shown = this;
-        while (shown.chroma > GREY && !shown.isInGamut()) {
-            shown = new Oklch(lightness, shown.chroma * PALER, hue);
+        while (shown.chroma > EPSILON && !shown.isInGamut()) {
+            shown = new Oklch(lightness, shown.chroma * CHROMA_STEP_FACTOR, hue);
         }
         int[] parts =
-                Arrays.stream(shown.light())
+                Arrays.stream(shown.linearRgb())
                         .map(part -> Math.clamp(part, 0, 1))
                         .map(part ->
                                 part <= 0.0031308
@@ -73,10 +73,10 @@ public record Oklch(double lightness, double chroma, double hue) {
     }
 
     private boolean isInGamut() {
-        return Arrays.stream(light()).allMatch(part -> part > -GREY && part < 1 + GREY);
+        return Arrays.stream(linearRgb()).allMatch(part -> part > -EPSILON && part < 1 + EPSILON);
     }
 
-    private double[] light() {
+    private double[] linearRgb() {
         double[] lab = {lightness, chroma * Math.cos(hue), chroma * Math.sin(hue)};
         double l = Math.pow(mix(lab, 1, 0.3963377774, 0.2158037573), 3);
         double m = Math.pow(mix(lab, 1, -0.1055613458, -0.0638541728), 3);

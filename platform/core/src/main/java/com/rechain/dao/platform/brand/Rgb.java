@@ -60,7 +60,7 @@ public record Rgb(int red, int green, int blue) {
     }
 
     /** The channels in linear RGB, between 0 and 1. */
-    double[] light() {
+    double[] linearRgb() {
         return IntStream.of(red, green, blue)
                 .mapToDouble(part -> (double) part / MAX_CHANNEL)
                 .map(part -> part <= 0.04045 ? part / 12.92 : Math.pow((part + 0.055) / 1.055, 2.4))
@@ -69,7 +69,7 @@ public record Rgb(int red, int green, int blue) {
 
     /** The brightness as WCAG 2.2 defines it. */
     private double luminance() {
-        double[] light = light();
+        double[] light = linearRgb();
         return 0.2126 * light[0] + 0.7152 * light[1] + 0.0722 * light[2];
     }
 

@@ -26,9 +26,9 @@ public final class AnnouncementLease {
     private final LongSupplier nanos;
     private final InstantSource clock;
     private final Map<String, Peer> peers = new HashMap<>();
-    private volatile long until;
+    private volatile long leaseEndNanos;
     private volatile long completeSince = Long.MAX_VALUE;
-    private volatile long settledAt;
+    private volatile long settledAtNanos;
     private boolean isNew = true;
     private long olderVersionUntil;
 
@@ -38,13 +38,13 @@ public final class AnnouncementLease {
         this.service = service;
         this.nanos = nanos;
         this.clock = clock;
-        until = nanos.getAsLong();
-        olderVersionUntil = until - LENGTH_NANOS;
+        leaseEndNanos = nanos.getAsLong();
+        olderVersionUntil = leaseEndNanos - LENGTH_NANOS;
     }
 
     /** Whether this instance has the lease. */
     public boolean holds() {
-        return until - nanos.getAsLong() > 0;
+        return leaseEndNanos - nanos.getAsLong() > 0;
     }
 
     /**
@@ -52,7 +52,7 @@ public final class AnnouncementLease {
      * discovered each other.
      */
     public boolean isSettled() {
-        return holds() && until - settledAt >= LENGTH_NANOS;
+        return holds() && leaseEndNanos - settledAtNanos >= LENGTH_NANOS;
     }
 
     /**
@@ -66,7 +66,7 @@ public final class AnnouncementLease {
 
     /** Ends the lease, because messages may be missed from now on. */
     public synchronized void end() {
-        until = nanos.getAsLong();
+        leaseEndNanos = nanos.getAsLong();
         completeSince = Long.MAX_VALUE;
         isNew = true;
     }
@@ -81,7 +81,7 @@ public final class AnnouncementLease {
     /** Renews the lease, because this instance's own heartbeat has come back. */
     public synchronized void renew(long sentAt) {
         if (isNew) {
-            settledAt = nanos.getAsLong() + LENGTH_NANOS;
+            settledAtNanos = nanos.getAsLong() + LENGTH_NANOS;
             isNew = false;
         }
         if (checkAndPruneSilentPeers(sentAt)) {
@@ -89,7 +89,7 @@ public final class AnnouncementLease {
         } else if (completeSince == Long.MAX_VALUE) {
             completeSince = Micros.of(clock.instant());
         }
-        until = sentAt + LENGTH_NANOS;
+        leaseEndNanos = sentAt + LENGTH_NANOS;
     }
 
     /** Records a heartbeat of another instance. */
@@ -106,7 +106,7 @@ public final class AnnouncementLease {
     }
 
     /** Records that another instance has shut down cleanly. */
-    public synchronized void left(String instance) {
+    public synchronized void recordShutdown(String instance) {
         peers.remove(instance);
     }
 
@@ -137,7 +137,7 @@ public final class AnnouncementLease {
     private boolean checkAndPruneSilentPeers(long now) {
         List<Peer> sameService =
                 peers.values().stream().filter(peer -> peer.service().equals(service)).toList();
-        boolean found =
+        boolean mayMissChanges =
                 olderVersionUntil - now > 0
                         || sameService.stream().anyMatch(peer -> isSilent(peer, now));
         peers.values()
@@ -149,7 +149,7 @@ public final class AnnouncementLease {
                                                 .anyMatch(other ->
                                                         other.firstHeard() - peer.lastHeard()
                                                                 > 0)));
-        return found;
+        return mayMissChanges;
     }
 
     private static boolean isSilent(Peer peer, long now) {

@@ -17,11 +17,11 @@ import java.util.function.LongSupplier;
 public final class MemberWatch {
     private static final String CHANGED = "member ";
     private static final String ALL = "members";
-    private static final int MAX_NAMED = 500;
+    private static final int MAX_ACCOUNTS_ANNOUNCED = 500;
 
     private final Consumer<String> invalidate;
     private final LongSupplier nanos;
-    private volatile long listedAt;
+    private volatile long lastPollNanos;
     private Set<ChangedMembers.Change> listed = Set.of();
 
     /**
@@ -30,7 +30,7 @@ public final class MemberWatch {
      */
     public MemberWatch(LongSupplier nanos, Consumer<String> invalidate) {
         this.nanos = nanos;
-        listedAt = nanos.getAsLong() - 2 * ChangedMembers.COVERED.toNanos();
+        lastPollNanos = nanos.getAsLong() - 2 * ChangedMembers.COVERED.toNanos();
         this.invalidate = invalidate;
     }
 
@@ -41,14 +41,14 @@ public final class MemberWatch {
 
     /** The messages that announce these accounts' changes; one for all if there are many. */
     public static List<String> announcements(Collection<UUID> accountIds) {
-        return accountIds.size() > MAX_NAMED
+        return accountIds.size() > MAX_ACCOUNTS_ANNOUNCED
                 ? List.of(ALL)
                 : accountIds.stream().map(id -> CHANGED + id).toList();
     }
 
     /** Whether the last polled list is younger than a lease, so that the cache may be used. */
     public boolean isCurrent() {
-        return nanos.getAsLong() - listedAt < AnnouncementLease.LENGTH.toNanos();
+        return nanos.getAsLong() - lastPollNanos < AnnouncementLease.LENGTH.toNanos();
     }
 
     /** Applies an announcement about memberships, and ignores all others. */
@@ -62,14 +62,14 @@ public final class MemberWatch {
 
     /** Applies a polled list. If there was a gap since the last one, invalidates everything. */
     public synchronized void listed(ChangedMembers members, long askedAt) {
-        if (nanos.getAsLong() - listedAt > ChangedMembers.COVERED.toNanos()) {
+        if (nanos.getAsLong() - lastPollNanos > ChangedMembers.COVERED.toNanos()) {
             invalidate.accept(ALL);
         }
         members.changes().stream()
                 .filter(change -> !listed.contains(change))
                 .forEach(change -> invalidate.accept(tag(change.accountId().toString())));
         listed = Set.copyOf(members.changes());
-        listedAt = askedAt - TimeUnit.MILLISECONDS.toNanos(members.ageMillis());
+        lastPollNanos = askedAt - TimeUnit.MILLISECONDS.toNanos(members.ageMillis());
     }
 
     private static String tag(String accountId) {

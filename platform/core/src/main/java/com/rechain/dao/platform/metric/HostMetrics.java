@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  */
 public final class HostMetrics implements MeterBinder {
     private static final double KIBI = 1024;
-    private static final int MILLIS_BUSY = 12;
-    private static final int RECEIVED = 1;
-    private static final int SENT = 9;
+    private static final int BUSY_MILLIS_COLUMN = 12;
+    private static final int RECEIVED_BYTES_COLUMN = 1;
+    private static final int SENT_BYTES_COLUMN = 9;
 
     private final ProcFile status;
     private final ProcFile io;
@@ -59,7 +59,7 @@ public final class HostMetrics implements MeterBinder {
 
     private void registerMemory(MeterRegistry registry) {
         if (status.isReadable()) {
-            Gauge.builder("process.resident.memory", status, at -> at.value("VmRSS") * KIBI)
+            Gauge.builder("process.resident.memory", status, procFile -> procFile.value("VmRSS") * KIBI)
                     .baseUnit(BaseUnits.BYTES)
                     .description("Memory of the process that is in RAM")
                     .register(registry);
@@ -73,15 +73,15 @@ public final class HostMetrics implements MeterBinder {
     }
 
     private void registerDisk(MeterRegistry registry) {
-        registerByteCounter(registry, "dao.process.disk.read", io, at -> at.value("read_bytes"));
+        registerByteCounter(registry, "dao.process.disk.read", io, procFile -> procFile.value("read_bytes"));
         registerByteCounter(
-                registry, "dao.process.disk.written", io, at -> at.value("write_bytes"));
+                registry, "dao.process.disk.written", io, procFile -> procFile.value("write_bytes"));
     }
 
     private void registerNetwork(MeterRegistry registry) {
         registerByteCounter(
-                registry, "dao.network.received", interfaces, at -> total(at, RECEIVED));
-        registerByteCounter(registry, "dao.network.sent", interfaces, at -> total(at, SENT));
+                registry, "dao.network.received", interfaces, procFile -> total(procFile, RECEIVED_BYTES_COLUMN));
+        registerByteCounter(registry, "dao.network.sent", interfaces, procFile -> total(procFile, SENT_BYTES_COLUMN));
         Gauge.builder("dao.network.link", () -> linkBitsPerSecond / 8.0)
                 .baseUnit("bytes_per_second")
                 .description("Configured capacity of the network connection in each direction")
@@ -94,7 +94,7 @@ public final class HostMetrics implements MeterBinder {
     }
 
     private void registerBusyTime(MeterRegistry registry, String device) {
-        FunctionCounter.builder("dao.disk.busy", disks, at -> busySeconds(at, device))
+        FunctionCounter.builder("dao.disk.busy", disks, procFile -> busySeconds(procFile, device))
                 .baseUnit("seconds")
                 .description("Time during which the device was busy")
                 .tag("device", device)
@@ -104,7 +104,7 @@ public final class HostMetrics implements MeterBinder {
     /** Names of the physical disks, without partitions, loop devices and RAM disks. */
     private Set<String> physicalDisks() {
         return disks.rows().stream()
-                .filter(row -> row.length > MILLIS_BUSY)
+                .filter(row -> row.length > BUSY_MILLIS_COLUMN)
                 .map(row -> row[2])
                 .filter(device -> Files.exists(blocks.resolve(device).resolve("device")))
                 .collect(Collectors.toUnmodifiableSet());
@@ -112,8 +112,8 @@ public final class HostMetrics implements MeterBinder {
 
     private static double busySeconds(ProcFile disks, String device) {
         return disks.rows().stream()
-                .filter(row -> row.length > MILLIS_BUSY && row[2].equals(device))
-                .mapToDouble(row -> Double.parseDouble(row[MILLIS_BUSY]) / 1e3)
+                .filter(row -> row.length > BUSY_MILLIS_COLUMN && row[2].equals(device))
+                .mapToDouble(row -> Double.parseDouble(row[BUSY_MILLIS_COLUMN]) / 1e3)
                 .sum();
     }
 

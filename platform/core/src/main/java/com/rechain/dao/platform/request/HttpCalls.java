@@ -33,7 +33,7 @@ public final class HttpCalls {
     public static <T> HttpResponse<T> send(
             HttpClient http, HttpRequest request, BodyHandler<T> body, Duration limit)
             throws IOException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+        long deadlineNanos = System.nanoTime() + limit.toNanos();
         AtomicBoolean answered = new AtomicBoolean();
         BodyHandler<T> watched =
                 response -> {
@@ -43,7 +43,7 @@ public final class HttpCalls {
         for (int attempt = 1; ; attempt++) {
             CompletableFuture<HttpResponse<T>> exchange = http.sendAsync(request, watched);
             try {
-                return exchange.get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+                return exchange.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 exchange.cancel(true);
                 throw new IOException("no whole response in time", e);

@@ -23,8 +23,8 @@ public final class Networks {
     public static String of(String address) {
         return switch (parse(withoutPort(address))) {
             case null -> UNKNOWN;
-            case Inet6Address six -> HexFormat.of().formatHex(six.getAddress(), 0, PREFIX_BYTES);
-            case InetAddress four -> four.getHostAddress();
+            case Inet6Address ipv6 -> HexFormat.of().formatHex(ipv6.getAddress(), 0, PREFIX_BYTES);
+            case InetAddress ipv4 -> ipv4.getHostAddress();
         };
     }
 

@@ -63,17 +63,17 @@ public final class AccessTokenVerifier {
     private final VerificationKeys keys;
     private final Clock clock;
     private final VerifiedTokenCache verified;
-    private final Predicate<UUID> ended;
+    private final Predicate<UUID> isSessionEnded;
 
     /**
      * @param cacheSize how many accepted tokens are cached, so that each signature is checked once
-     * @param ended tests whether the session with an id has ended
+     * @param isSessionEnded tests whether the session with an id has ended
      */
     public AccessTokenVerifier(
-            VerificationKeys keys, Clock clock, int cacheSize, Predicate<UUID> ended) {
+            VerificationKeys keys, Clock clock, int cacheSize, Predicate<UUID> isSessionEnded) {
         this.keys = keys;
         this.clock = clock;
-        this.ended = ended;
+        this.isSessionEnded = isSessionEnded;
         this.verified = new VerifiedTokenCache(cacheSize, keys, clock);
     }
 
@@ -87,7 +87,7 @@ public final class AccessTokenVerifier {
         }
         VerifiedToken known = verified.find(token);
         TokenVerdict verdict = known == null ? verifyAnew(token) : new Accepted(known);
-        return verdict instanceof Accepted(VerifiedToken genuine) && ended.test(genuine.sessionId())
+        return verdict instanceof Accepted(VerifiedToken genuine) && isSessionEnded.test(genuine.sessionId())
                 ? new Refused(TokenFlaw.SESSION_ENDED, "its session was ended")
                 : verdict;
     }

@@ -35,7 +35,7 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JwksKeys.class);
 
     private final URI url;
-    private final InternalTextClient texts = new InternalTextClient(MAX_BYTES);
+    private final InternalTextClient client = new InternalTextClient(MAX_BYTES);
     private final ScheduledExecutorService refresher;
     private final AtomicLong lastUnknown =
             new AtomicLong(System.nanoTime() - UNKNOWN_KEY_PAUSE.toNanos());
@@ -68,7 +68,7 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
     @Override
     public void close() {
         refresher.shutdownNow();
-        texts.close();
+        client.close();
     }
 
     private void refreshForUnknownKey() {
@@ -100,7 +100,7 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
         try {
             keys =
                     JwkSet.parse(
-                            texts.fetch(HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
+                            client.fetch(HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
             failing = false;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

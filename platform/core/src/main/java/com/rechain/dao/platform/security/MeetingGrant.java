@@ -39,7 +39,7 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
 
     private static final String TYPESETTING = "POST /api/v1/pdfs";
 
-    private static final Set<String> ROUTES =
+    private static final Set<String> WRITE_ROUTES =
             Set.of(
                     "PUT /floor/me/presence",
                     "DELETE /floor/me/presence",
@@ -82,7 +82,7 @@ public record MeetingGrant(UUID spaceId, UUID meetingId, boolean byLetter, boole
                     method + " " + ID.matcher(path.substring(meeting.length())).replaceAll("{id}");
             return RESULT_ROUTES.contains(route)
                     || MINUTES_ROUTES.contains(route)
-                    || (!readOnly && ROUTES.contains(route));
+                    || (!readOnly && WRITE_ROUTES.contains(route));
         }
         // The member list is allowed, so that a member can choose a proxy holder.
         String request = method + " " + path;

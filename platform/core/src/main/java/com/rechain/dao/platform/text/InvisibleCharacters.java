@@ -59,9 +59,9 @@ final class InvisibleCharacters {
         return switch (c) {
             case NON_JOINER -> shapesLetters(i - 1);
             case JOINER -> shapesLetters(i - 1) || joinsEmoji(i);
-            case ZERO_WIDTH_SPACE -> breaksLines(i - 1);
-            case LEFT_TO_RIGHT_MARK -> isBeside(i, false);
-            case RIGHT_TO_LEFT_MARK, ARABIC_MARK -> isBeside(i, true);
+            case ZERO_WIDTH_SPACE -> isScriptWithoutSpaces(i - 1);
+            case LEFT_TO_RIGHT_MARK -> hasLetterOfDirectionNearby(i, false);
+            case RIGHT_TO_LEFT_MARK, ARABIC_MARK -> hasLetterOfDirectionNearby(i, true);
             default -> selectsVariant(i) || isOfAFlag(i) || fillsASyllable(i);
         };
     }
@@ -88,7 +88,7 @@ final class InvisibleCharacters {
     }
 
     /** Khmer, Thai and similar scripts write no spaces between words. */
-    private boolean breaksLines(int i) {
+    private boolean isScriptWithoutSpaces(int i) {
         return value(i, UProperty.LINE_BREAK) == UCharacter.LineBreak.COMPLEX_CONTEXT;
     }
 
@@ -113,7 +113,7 @@ final class InvisibleCharacters {
      * A direction mark positions neutral characters next to a letter of its own direction. Without
      * such a letter nearby it would only reorder the words.
      */
-    private boolean isBeside(int i, boolean rightToLeft) {
+    private boolean hasLetterOfDirectionNearby(int i, boolean rightToLeft) {
         return isStrong(i, -1, rightToLeft) || isStrong(i, 1, rightToLeft);
     }
 

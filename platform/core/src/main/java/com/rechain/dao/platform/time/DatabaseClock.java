@@ -19,8 +19,8 @@ public class DatabaseClock extends Clock {
      * microseconds, with an uncertainty of {@code error}. The clock changes only as far as the
      * measurement proves that it is wrong. So a slow answer does not make it jump.
      */
-    public void adjust(long measured, long error) {
-        offsetMicros = Math.clamp(offsetMicros, measured - error, measured + error);
+    public void adjust(long measuredMicros, long error) {
+        offsetMicros = Math.clamp(offsetMicros, measuredMicros - error, measuredMicros + error);
     }
 
     /** The difference between this machine's clock and the primary's, in microseconds. */

@@ -40,12 +40,12 @@ public class CacheRegistry implements AnnouncementListener {
     public static final String EDGE_CHANNEL = "dao:edge:purge";
 
     private final Map<String, TieredCache<?, ?>> caches = new ConcurrentSkipListMap<>();
-    private final TagInvalidationTimes stamps = new TagInvalidationTimes();
+    private final TagInvalidationTimes invalidationTimes = new TagInvalidationTimes();
     private final List<ObjLongConsumer<String>> observers = new CopyOnWriteArrayList<>();
     private final RedisStore remote;
     private final MeterRegistry metrics;
     private final Clock clock;
-    private final RedisKeys slots;
+    private final RedisKeys keys;
     private final String channel;
     private final AnnouncementLease lease;
     private final Timer remoteStaleness;
@@ -60,7 +60,7 @@ public class CacheRegistry implements AnnouncementListener {
         this.remote = remote;
         this.metrics = metrics;
         this.clock = clock;
-        slots = new RedisKeys(service);
+        keys = new RedisKeys(service);
         channel = announcements.channel();
         lease = announcements.lease();
         remoteStaleness = metrics.timer("dao.cache.staleness", "cache", "all", "tier", "redis");
@@ -76,9 +76,9 @@ public class CacheRegistry implements AnnouncementListener {
         Optional<SharedTier<K, V>> shared =
                 spec.values()
                         .codec()
-                        .map(_ -> new SharedTier<>(spec, remote, stamps, slots, clock));
+                        .map(_ -> new SharedTier<>(spec, remote, invalidationTimes, keys, clock));
         TieredCache<K, V> cache =
-                new TieredCache<>(spec, shared, stamps, lease::completeSince, clock, metrics);
+                new TieredCache<>(spec, shared, invalidationTimes, lease::completeSince, clock, metrics);
         if (caches.putIfAbsent(spec.name(), cache) != null) {
             throw new IllegalStateException("two caches are named " + spec.name());
         }
@@ -111,7 +111,7 @@ public class CacheRegistry implements AnnouncementListener {
             InvalidationMessage change = new InvalidationMessage(version, tag);
             notifyObservers(change);
             changes.add(
-                    new InvalidationCommand(change, slots.stamp(tag), channel, Optional.empty()));
+                    new InvalidationCommand(change, keys.stamp(tag), channel, Optional.empty()));
         });
         remote.publish(changes);
     }
@@ -133,7 +133,7 @@ public class CacheRegistry implements AnnouncementListener {
         boolean published =
                 remote.invalidate(
                         new InvalidationCommand(
-                                invalidation, slots.stamp(tag), channel, edgeChannel(tag)));
+                                invalidation, keys.stamp(tag), channel, edgeChannel(tag)));
         if (published) {
             long micros = Micros.of(clock.instant()) - invalidation.version();
             remoteStaleness.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
@@ -142,7 +142,7 @@ public class CacheRegistry implements AnnouncementListener {
 
     /** Whether a cache recently returned an invalidated value while the primary was down. */
     public boolean hasAnsweredWithOldData() {
-        return stamps.hadRecentStaleRead();
+        return invalidationTimes.hadRecentStaleRead();
     }
 
     /** All caches, by name. */
@@ -176,13 +176,13 @@ public class CacheRegistry implements AnnouncementListener {
     }
 
     RedisKeys redisKeys() {
-        return slots;
+        return keys;
     }
 
     void apply(InvalidationMessage invalidation) {
         // Recorded before entries are dropped, so that loads that are running now take it into
         // account.
-        stamps.recordInvalidation(invalidation.tag(), invalidation.version());
+        invalidationTimes.recordInvalidation(invalidation.tag(), invalidation.version());
         caches.values()
                 .forEach(cache -> cache.invalidate(invalidation.tag(), invalidation.version()));
         caches.values().stream()
@@ -211,7 +211,7 @@ public class CacheRegistry implements AnnouncementListener {
      * may have been missed.
      */
     void forgetLocally() {
-        stamps.forgetKnown();
+        invalidationTimes.forgetKnown();
         caches.values().forEach(TieredCache::forgetLocally);
     }
 

@@ -41,7 +41,7 @@ public final class TieredCache<K, V> {
     private final CacheSpec<K, V> spec;
     private final LocalTier<K, V> local;
     private final Optional<SharedTier<K, V>> shared;
-    private final TagInvalidationTimes stamps;
+    private final TagInvalidationTimes invalidationTimes;
     private final Clock clock;
     private final CacheMeters meters;
     private final SingleFlight<K, CacheEntry<V>> loading = new SingleFlight<>();
@@ -51,15 +51,15 @@ public final class TieredCache<K, V> {
     TieredCache(
             CacheSpec<K, V> spec,
             Optional<SharedTier<K, V>> shared,
-            TagInvalidationTimes stamps,
+            TagInvalidationTimes invalidationTimes,
             LongSupplier completeSince,
             Clock clock,
             MeterRegistry metrics) {
         this.spec = spec;
         this.shared = shared;
-        this.stamps = stamps;
+        this.invalidationTimes = invalidationTimes;
         this.clock = clock;
-        local = new LocalTier<>(spec, stamps, completeSince);
+        local = new LocalTier<>(spec, invalidationTimes, completeSince);
         meters = new CacheMeters(metrics, spec.name(), local, spec.maximumBytes());
     }
 
@@ -148,18 +148,18 @@ public final class TieredCache<K, V> {
 
     private Map<K, V> fetchAll(List<K> keys, long freshness, BatchLoader<K, V> loader) {
         List<String> tags = keys.stream().flatMap(key -> spec.tags().apply(key).stream()).toList();
-        long required = Math.max(freshness, stamps.recent(tags));
+        long minVersion = Math.max(freshness, invalidationTimes.recent(tags));
         return withStaleFallback(
                 () ->
                         loadingAll.fetch(
-                                Set.copyOf(keys), required, () -> loadAll(keys, required, loader)),
+                                Set.copyOf(keys), minVersion, () -> loadAll(keys, minVersion, loader)),
                 () -> loadAll(keys, freshness, loader));
     }
 
-    private Map<K, V> loadAll(List<K> keys, long required, BatchLoader<K, V> loader) {
+    private Map<K, V> loadAll(List<K> keys, long minVersion, BatchLoader<K, V> loader) {
         long startedAt = System.nanoTime();
         long epoch = local.epoch();
-        Versioned<Map<K, V>> loaded = loader.load(keys, required);
+        Versioned<Map<K, V>> loaded = loader.load(keys, minVersion);
         meters.loaded(startedAt);
         loaded.value()
                 .forEach((key, value) ->
@@ -189,7 +189,7 @@ public final class TieredCache<K, V> {
     }
 
     /** This cache's statistics for operators, with the given hot keys of all instances. */
-    CacheStatistics statistics(List<CacheStatistics.HotKey> everywhere) {
+    CacheStatistics statistics(List<CacheStatistics.HotKey> sharedHotKeys) {
         return new CacheStatistics(
                 spec.name(),
                 CacheStatistics.Declaration.of(spec),
@@ -198,7 +198,7 @@ public final class TieredCache<K, V> {
                         local.bytes(),
                         local.entries().stats().evictionCount()),
                 meters.reads(),
-                everywhere);
+                sharedHotKeys);
     }
 
     /** The tags of the key whose text is {@code text}. */
@@ -251,9 +251,9 @@ public final class TieredCache<K, V> {
     }
 
     private CacheEntry<V> fetch(K key, long freshness) {
-        long required = Math.max(freshness, stamps.recent(spec.tags().apply(key)));
+        long minVersion = Math.max(freshness, invalidationTimes.recent(spec.tags().apply(key)));
         return withStaleFallback(
-                () -> loading.fetch(key, required, () -> load(key, required)),
+                () -> loading.fetch(key, minVersion, () -> load(key, minVersion)),
                 () -> fromSource(key, freshness));
     }
 
@@ -266,7 +266,7 @@ public final class TieredCache<K, V> {
             }
             // The primary is down. Return a value that is fresh enough for this reader, without
             // caching it.
-            stamps.recordStaleRead();
+            invalidationTimes.recordStaleRead();
             return old.get();
         }
     }
@@ -275,19 +275,19 @@ public final class TieredCache<K, V> {
         return e.problem().code().equals(PlatformProblem.UNAVAILABLE.code());
     }
 
-    private CacheEntry<V> load(K key, long required) {
+    private CacheEntry<V> load(K key, long minVersion) {
         long epoch = local.epoch();
         CacheEntry<V> entry =
                 shared.map(tier ->
-                                tier.find(key, required, least -> fromSource(key, least), meters))
-                        .orElseGet(() -> fromSource(key, required));
+                                tier.find(key, minVersion, least -> fromSource(key, least), meters))
+                        .orElseGet(() -> fromSource(key, minVersion));
         local.keep(key, entry, epoch);
         return entry;
     }
 
-    private CacheEntry<V> fromSource(K key, long required) {
+    private CacheEntry<V> fromSource(K key, long minVersion) {
         long startedAt = System.nanoTime();
-        Versioned<Optional<V>> loaded = spec.loader().load(key, required);
+        Versioned<Optional<V>> loaded = spec.loader().load(key, minVersion);
         meters.loaded(startedAt);
         V value = loaded.value().orElse(null);
         int bytes = value == null ? 0 : spec.values().bytes().applyAsInt(value);

@@ -11,11 +11,11 @@ public class Activity {
     /** The polling interval of a quiet instance; a busy one polls each second. */
     public static final int QUIET_SECONDS = 4;
 
-    private final long quietAfter;
+    private final long quietAfterNanos;
     private volatile long lastUsedAt = System.nanoTime();
 
     public Activity(ActivityConfig config) {
-        quietAfter = config.quietAfter().toNanos();
+        quietAfterNanos = config.quietAfter().toNanos();
     }
 
     /** Records a request or an event. */
@@ -29,6 +29,6 @@ public class Activity {
     }
 
     public boolean isQuiet() {
-        return System.nanoTime() - lastUsedAt > quietAfter;
+        return System.nanoTime() - lastUsedAt > quietAfterNanos;
     }
 }

@@ -17,7 +17,7 @@ public record MuteRequest(
                 @Nullable Instant until,
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.")
                 @Nullable String reason) {
-    private static final Duration LONGEST = Duration.ofDays(366);
+    private static final Duration MAX_MUTE_DURATION = Duration.ofDays(366);
 
     /** Normalizes the text. */
     public MuteRequest {
@@ -26,7 +26,7 @@ public record MuteRequest(
 
     /** The first validation error, if any. */
     Optional<FieldError> error(Instant now) {
-        if (until == null || !until.isAfter(now) || until.isAfter(now.plus(LONGEST))) {
+        if (until == null || !until.isAfter(now) || until.isAfter(now.plus(MAX_MUTE_DURATION))) {
             return Optional.of(
                     new FieldError(
                             "until",

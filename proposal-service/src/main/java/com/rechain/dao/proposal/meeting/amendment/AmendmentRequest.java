@@ -35,7 +35,7 @@ public record AmendmentRequest(
 
     /** The text that the item would have. It must fit the item's rules, which are never amended. */
     MeetingText appliedTo(MeetingText base, MeetingRules voting) {
-        Refusals.requireSeen(base, Refusals.required("baseHash", baseHash));
+        Refusals.requireTextUnchanged(base, Refusals.required("baseHash", baseHash));
         MeetingText text =
                 switch (Motions.check(
                         title == null ? base.title() : title,

@@ -53,17 +53,17 @@ public final class Amendments {
                                         "agenda",
                                         "The agenda has no motion or election with this id."));
         requireUnvoted(item);
-        long moved =
+        long moverAmendmentCount =
                 meeting.items().stream()
                         .flatMap(any -> any.amendments().stream())
                         .filter(amendment -> amendment.moverId().equals(moverId))
                         .count();
         Refusals.require(
-                by.leads(meeting) || moved < MeetingLimits.AMENDMENTS_OF_A_MEMBER,
+                by.leads(meeting) || moverAmendmentCount < MeetingLimits.AMENDMENTS_OF_A_MEMBER,
                 ProposalProblem.TOO_MANY_AMENDMENTS,
                 "A member can propose %d amendments in a meeting. Ask the chair to enter more."
                         .formatted(MeetingLimits.AMENDMENTS_OF_A_MEMBER));
-        MeetingRules ofItem = Objects.requireNonNull(item.voting());
+        MeetingRules itemRules = Objects.requireNonNull(item.voting());
         MeetingAmendment amendment =
                 new MeetingAmendment(
                         Ids.next(),
@@ -71,17 +71,17 @@ public final class Amendments {
                         change.now(),
                         AmendmentState.PROPOSED,
                         item.text().hash(),
-                        request.appliedTo(item.text(), ofItem),
-                        rulesUnder(ofItem),
+                        request.appliedTo(item.text(), itemRules),
+                        rulesUnder(itemRules),
                         null,
                         List.of());
         change.replace(item.withAmendments(MeetingChange.appended(item.amendments(), amendment)));
-        requireRoom(by);
+        requireWithinLimits(by);
     }
 
     /** The rules of an amendment to an item with these rules. */
-    public static MeetingRules rulesUnder(MeetingRules ofItem) {
-        return Motions.frozen(ofAmendment(Rules.parse(ofItem.rules()).orElseThrow()));
+    public static MeetingRules rulesUnder(MeetingRules itemRules) {
+        return Motions.frozen(ofAmendment(Rules.parse(itemRules.rules()).orElseThrow()));
     }
 
     /** Gives an amendment another text, which the chair must admit anew. */
@@ -89,14 +89,14 @@ public final class Amendments {
         MeetingAmendment amendment = find(id);
         requireMover(amendment.moverId(), by);
         requireOpen(amendment.state().waits() && amendment.votes().isEmpty());
-        Refusals.requireSeen(
+        Refusals.requireTextUnchanged(
                 amendment.text(),
                 Objects.requireNonNullElse(request.replacesHash(), amendment.text().hash()));
         MeetingItem item = itemOf(amendment);
         MeetingText text = request.appliedTo(item.text(), Objects.requireNonNull(item.voting()));
         change.replace(
                 amendment.withText(item.text().hash(), text).withState(AmendmentState.PROPOSED));
-        requireRoom(by);
+        requireWithinLimits(by);
     }
 
     /** Withdraws an amendment and erases its text, so that officers can remove insults. */
@@ -118,7 +118,7 @@ public final class Amendments {
         by.requireChair(change.meeting());
         change.requireLive();
         MeetingAmendment amendment = find(id);
-        Refusals.requireSeen(amendment.text(), Refusals.required("textHash", request.textHash()));
+        Refusals.requireTextUnchanged(amendment.text(), Refusals.required("textHash", request.textHash()));
         AmendmentState next =
                 switch (Refusals.required("decision", request.decision())) {
                     case ADMIT -> AmendmentState.ADMITTED;
@@ -173,11 +173,11 @@ public final class Amendments {
                 .filter(other -> other.state().waits())
                 .forEach(other -> change.replace(other.withState(AmendmentState.OUTDATED)));
         change.replace(amendment.withState(AmendmentState.ADOPTED));
-        change.step(StepKind.AMENDED, by, amendment.id());
+        change.addStep(StepKind.AMENDED, by, amendment.id());
     }
 
     private void requireAdoptable(MeetingAmendment amendment) {
-        new StepOrder(change.meeting()).requireAmendment(itemOf(amendment));
+        new StepOrder(change.meeting()).requireMayAmend(itemOf(amendment));
         requireCurrent(amendment);
     }
 
@@ -202,7 +202,7 @@ public final class Amendments {
         }
     }
 
-    private void requireRoom(Participant by) {
+    private void requireWithinLimits(Participant by) {
         Meeting meeting = change.meeting();
         MeetingLimits.Room room =
                 by.leads(meeting) ? MeetingLimits.Room.OFFICERS : MeetingLimits.Room.MEMBERS;

@@ -35,11 +35,11 @@ record Conduct(MeetingChange change, Participant by) {
 
     void appoint(MeetingOfficers officers) {
         by.requireChairOrAdmin(change.meeting());
-        new StepOrder(change.meeting()).requireAppointment();
+        new StepOrder(change.meeting()).requireMayAppoint();
         change.appoint(officers, by.id());
     }
 
-    void add(MeetingItemRequest request, PublishingFacts space) {
+    void addItem(MeetingItemRequest request, PublishingFacts space) {
         by.requireLeader(change.meeting());
         change.requireLive();
         List<FieldError> errors = new ArrayList<>();
@@ -74,13 +74,13 @@ record Conduct(MeetingChange change, Participant by) {
                         List.of());
     }
 
-    void write(MeetingNotesRequest notes) {
+    void writeNotes(MeetingNotesRequest notes) {
         by.requireLeader(change.meeting());
         change.requireUnfinished();
         notes.applyTo(change);
     }
 
-    void extend(Instant end, Duration longest) {
+    void extend(Instant end, Duration maxVotingPeriod) {
         by.requireChair(change.meeting());
         change.requireState(MeetingState.NOTICED);
         MeetingDetails details = change.meeting().details();
@@ -92,11 +92,11 @@ record Conduct(MeetingChange change, Participant by) {
             throw Refusals.invalid(
                     "endsAt", "later", "It must be later than " + details.endsAt() + ".");
         }
-        if (end.isAfter(details.startsAt().plus(longest))) {
+        if (end.isAfter(details.startsAt().plus(maxVotingPeriod))) {
             throw Refusals.invalid(
                     "endsAt",
                     "voting-period",
-                    "Voting can last at most " + TimeText.inWords(longest) + ".");
+                    "Voting can last at most " + TimeText.inWords(maxVotingPeriod) + ".");
         }
         if (end.isAfter(details.endsAt())) {
             change.extend(end, by.id());
@@ -109,7 +109,7 @@ record Conduct(MeetingChange change, Participant by) {
         change.requireState(MeetingState.NOTICED, MeetingState.ENDED, MeetingState.FINISHED);
         if (meeting.state() == MeetingState.NOTICED) {
             if (change.isPostal() && change.now().isBefore(meeting.details().endsAt())) {
-                new StepOrder(change.meeting()).requireMinutes();
+                new StepOrder(change.meeting()).requireMayFinishMinutes();
             }
             change.end(by.id());
         }
@@ -144,7 +144,7 @@ record Conduct(MeetingChange change, Participant by) {
     void finish() {
         end();
         if (change.meeting().state() == MeetingState.ENDED) {
-            new StepOrder(change.meeting()).requireMinutes();
+            new StepOrder(change.meeting()).requireMayFinishMinutes();
             change.finish(by.id());
         }
     }

@@ -109,7 +109,7 @@ public class ConductResource {
                 request,
                 () ->
                         calls.change(
-                                id, change -> new Conduct(change, call.by()).add(request, space)));
+                                id, change -> new Conduct(change, call.by()).addItem(request, space)));
     }
 
     @PATCH
@@ -130,7 +130,7 @@ public class ConductResource {
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             MeetingNotesRequest request) {
         Participant by = calls.admitToOpen(id).by();
-        return calls.change(id, ifMatch, change -> new Conduct(change, by).write(request));
+        return calls.change(id, ifMatch, change -> new Conduct(change, by).writeNotes(request));
     }
 
     @POST

@@ -31,7 +31,7 @@ record Copies(Meeting source, Instant now) {
     /** A copy keeps the weekday and time, and starts at least this long from now. */
     private static final Duration NOTICE_PERIOD = Duration.ofDays(22);
 
-    private static final Duration REHEARSAL = Duration.ofHours(3);
+    private static final Duration REHEARSAL_DURATION = Duration.ofHours(3);
 
     Meeting draft(CopyRequest request) {
         CopyKind kind = Objects.requireNonNullElse(request.kind(), CopyKind.COPY);
@@ -47,7 +47,7 @@ record Copies(Meeting source, Instant now) {
                 source.spaceId(),
                 MeetingState.DRAFT,
                 kind == CopyKind.REHEARSAL
-                        ? source.details().during(now, now.plus(REHEARSAL))
+                        ? source.details().during(now, now.plus(REHEARSAL_DURATION))
                         : rescheduled(source.details(), now),
                 source.officers(),
                 items.stream().map(this::copy).toList(),
@@ -111,21 +111,21 @@ record Copies(Meeting source, Instant now) {
         MeetingText text = item.text();
         MeetingRules voting = item.voting();
         if (voting != null) {
-            List<String> standing =
+            List<String> remainingCandidates =
                     text.choices().stream()
                             .filter(name -> !item.withdrawn().contains(name))
                             .toList();
             voting =
                     new MeetingRules(
                             voting.system(),
-                            RuleCompletion.ownPart(voting.rules(), source.details().quorum()),
+                            RuleCompletion.withoutMeetingRules(voting.rules(), source.details().quorum()),
                             null);
-            MeetingText shorter =
-                    Motions.text(Inheritance.among(standing, Motions.wording(text, voting), true));
+            MeetingText withoutWithdrawn =
+                    Motions.text(Inheritance.withChoices(remainingCandidates, Motions.wording(text, voting), true));
             // If too few candidates would remain, keep the withdrawn ones, marked as withdrawn.
-            if (Motions.check(shorter.title(), shorter.body(), new ArrayList<>(standing), voting)
+            if (Motions.check(withoutWithdrawn.title(), withoutWithdrawn.body(), new ArrayList<>(remainingCandidates), voting)
                     instanceof ContentCheck.Verdict.Valid) {
-                text = shorter;
+                text = withoutWithdrawn;
             }
         }
         List<String> withdrawn =

@@ -43,11 +43,11 @@ record Correction(MeetingChange change, Participant by) {
         Meeting meeting = change.meeting();
         by.requireChairOrAdmin(meeting);
         change.requireState(MeetingState.NOTICED);
-        new StepOrder(meeting).requireCorrection();
+        new StepOrder(meeting).requireMayCorrect();
         requireSameTerms(meeting.details(), wanted.details());
         List<MeetingItem> items = wanted.items().stream().map(this::withHistory).toList();
         requireHistoryKept(items);
-        List<UUID> itemIds =
+        List<UUID> changedItemIds =
                 Stream.concat(items.stream(), meeting.items().stream())
                         .map(MeetingItem::id)
                         .distinct()
@@ -56,11 +56,11 @@ record Correction(MeetingChange change, Participant by) {
                                         .map(Correction::noticeFields)
                                         .equals(wanted.item(id).map(Correction::noticeFields)))
                         .toList();
-        List<CorrectedPart> parts = parts(meeting, wanted, itemIds);
+        List<CorrectedPart> changedParts = parts(meeting, wanted, changedItemIds);
         if (change.isPostal()) {
-            requirePostal(parts);
+            requireAllowedForPostal(changedParts);
         }
-        if (!parts.isEmpty()) {
+        if (!changedParts.isEmpty()) {
             MeetingLimits.requireRoom(
                     meeting,
                     StepKind.CORRECTED,
@@ -69,7 +69,7 @@ record Correction(MeetingChange change, Participant by) {
             change.correct(
                     wanted.details(),
                     items,
-                    new MeetingCorrection(parts, itemIds, MeetingNotice.of(meeting)),
+                    new MeetingCorrection(changedParts, changedItemIds, MeetingNotice.of(meeting)),
                     reason,
                     by.id());
         }
@@ -93,7 +93,7 @@ record Correction(MeetingChange change, Participant by) {
         }
     }
 
-    private static void requirePostal(List<CorrectedPart> parts) {
+    private static void requireAllowedForPostal(List<CorrectedPart> parts) {
         Refusals.require(
                 Set.of(CorrectedPart.TITLE, CorrectedPart.PLACE, CorrectedPart.MESSAGE)
                         .containsAll(parts),
@@ -110,7 +110,7 @@ record Correction(MeetingChange change, Participant by) {
                         .map(amendment ->
                                 voting == null
                                         ? amendment
-                                        : amendment.under(Amendments.rulesUnder(voting)))
+                                        : amendment.withRules(Amendments.rulesUnder(voting)))
                         .map(amendment ->
                                 amendment.state().waits()
                                                 && !amendment.baseHash().equals(next.text().hash())
@@ -157,11 +157,11 @@ record Correction(MeetingChange change, Participant by) {
         }
     }
 
-    private static List<CorrectedPart> parts(Meeting before, Meeting after, List<UUID> itemIds) {
+    private static List<CorrectedPart> parts(Meeting before, Meeting after, List<UUID> changedItemIds) {
         return Stream.of(CorrectedPart.values())
                 .filter(part ->
                         !fields(part, before).equals(fields(part, after))
-                                || (part == CorrectedPart.AGENDA && !itemIds.isEmpty()))
+                                || (part == CorrectedPart.AGENDA && !changedItemIds.isEmpty()))
                 .toList();
     }
 

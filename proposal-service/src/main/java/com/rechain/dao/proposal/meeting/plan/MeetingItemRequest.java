@@ -50,7 +50,7 @@ public record MeetingItemRequest(
                                 "Its number on the agenda, such as 2a. By default, its position.")
                 @Nullable String number,
         @Schema(
-                        maxItems = MeetingLimits.EXCLUDED,
+                        maxItems = MeetingLimits.EXCLUDED_MEMBERS,
                         description = "The members who may not vote on it.")
                 @Nullable List<@Nullable UUID> excluded,
         @Schema(
@@ -59,7 +59,7 @@ public record MeetingItemRequest(
                 @Nullable UUID id) {
 
     /** The members who may not vote on it, each once. */
-    List<UUID> barred() {
+    List<UUID> excludedMembers() {
         return excluded == null || Objects.requireNonNullElse(heading, false)
                 ? List.of()
                 : excluded.stream().filter(Objects::nonNull).distinct().toList();
@@ -69,11 +69,11 @@ public record MeetingItemRequest(
     public Optional<MeetingItem> item(boolean inNotice, String path, List<FieldError> errors) {
         boolean isHeading = Objects.requireNonNullElse(heading, false);
         String label = number == null || number.isBlank() ? null : WrittenText.cleanLine(number);
-        Optional<FieldError> unfit =
+        Optional<FieldError> numberError =
                 Optional.ofNullable(label)
                         .flatMap(text -> TextRule.line(1, 12).check(path + "number", text));
-        if (unfit.isPresent()) {
-            errors.add(unfit.get());
+        if (numberError.isPresent()) {
+            errors.add(numberError.get());
             return Optional.empty();
         }
         MeetingRules voting =
@@ -105,7 +105,7 @@ public record MeetingItemRequest(
                                 List.of(),
                                 List.of(),
                                 label,
-                                barred(),
+                                excludedMembers(),
                                 List.of()));
             }
         };

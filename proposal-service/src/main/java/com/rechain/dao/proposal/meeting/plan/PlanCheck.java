@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates the details and the items of a draft meeting, and collects all errors. */
 final class PlanCheck {
 
-    private static final Duration USUAL_LENGTH = Duration.ofHours(3);
+    private static final Duration DEFAULT_DURATION = Duration.ofHours(3);
     private static final Duration YEAR = Duration.ofDays(366);
     private static final int MAX_PROXIES = 1_000;
 
@@ -53,7 +53,7 @@ final class PlanCheck {
                 time(
                         "endsAt",
                         request.endsAt(),
-                        start.plus(USUAL_LENGTH),
+                        start.plus(DEFAULT_DURATION),
                         form == MeetingForm.POSTAL);
         checkTimes(start, end);
         return new MeetingDetails(

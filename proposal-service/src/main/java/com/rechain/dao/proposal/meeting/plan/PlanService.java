@@ -143,7 +143,7 @@ public class PlanService {
                             draft.officers(),
                             rules.forNotice(),
                             space.scale());
-                    change.notice(by.id());
+                    change.markNoticeSent(by.id());
                     if (change.isPostal()) {
                         votes.openAll(change, by.id());
                     }

@@ -75,12 +75,12 @@ public class PlanningClient {
                             "second-officer",
                             "A second officer must confirm paper ballots. Name a teller."));
         }
-        Set<UUID> fit = inRegister(spaceId, officers.all(), ElectorateApi.RegisterEntry::signsIn);
+        Set<UUID> membersWhoCanSignIn = inRegister(spaceId, officers.all(), ElectorateApi.RegisterEntry::signsIn);
         return Stream.of(
                         Map.entry("chairId", List.of(officers.chairId())),
                         Map.entry("secretaryId", List.of(officers.secretaryId())),
                         Map.entry("tellerIds", officers.tellerIds()))
-                .filter(office -> !fit.containsAll(office.getValue()))
+                .filter(office -> !membersWhoCanSignIn.containsAll(office.getValue()))
                 .map(office ->
                         new FieldError(
                                 office.getKey(),
@@ -96,9 +96,9 @@ public class PlanningClient {
     public List<FieldError> exclusionErrors(
             UUID spaceId, List<@Nullable MeetingItemRequest> items, IntFunction<String> path) {
         List<List<UUID>> barred =
-                items.stream().map(item -> item == null ? List.<UUID>of() : item.barred()).toList();
+                items.stream().map(item -> item == null ? List.<UUID>of() : item.excludedMembers()).toList();
         List<UUID> all = barred.stream().flatMap(List::stream).distinct().toList();
-        MeetingLimits.requireAtMost(MeetingLimits.EXCLUDED, all.size(), "excluded members");
+        MeetingLimits.requireAtMost(MeetingLimits.EXCLUDED_MEMBERS, all.size(), "excluded members");
         Set<UUID> known = all.isEmpty() ? Set.of() : inRegister(spaceId, all, _ -> true);
         return IntStream.range(0, barred.size())
                 .filter(i -> !known.containsAll(barred.get(i)))

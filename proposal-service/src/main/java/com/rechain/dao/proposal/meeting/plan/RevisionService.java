@@ -69,13 +69,13 @@ public class RevisionService {
     private Meeting completed(
             Meeting checked, MeetingRequest request, Meeting seen, PublishingFacts space) {
         List<MeetingItem> items = new ArrayList<>();
-        Set<UUID> taken = new HashSet<>();
+        Set<UUID> usedIds = new HashSet<>();
         for (MeetingItem item : checked.items()) {
             UUID id =
                     Objects.requireNonNull(
                                     Objects.requireNonNull(request.items()).get(items.size()))
                             .id();
-            if (id != null && (seen.item(id).isEmpty() || !taken.add(id))) {
+            if (id != null && (seen.item(id).isEmpty() || !usedIds.add(id))) {
                 throw Refusals.invalid(
                         "items[%d].id".formatted(items.size()),
                         "agenda",
@@ -91,7 +91,7 @@ public class RevisionService {
                                     ? null
                                     : new MeetingRules(
                                             voting.system(),
-                                            RuleCompletion.ownPart(
+                                            RuleCompletion.withoutMeetingRules(
                                                     voting.rules(), seen.details().quorum()),
                                             null),
                             true,

@@ -99,7 +99,7 @@ public final class RuleCompletion {
      * Removes the values that the meeting has set from an item's complete rules, so that a copy or
      * a correction can set them anew.
      */
-    static JsonNode ownPart(JsonNode rules, @Nullable ObjectNode quorumOfMeeting) {
+    static JsonNode withoutMeetingRules(JsonNode rules, @Nullable ObjectNode quorumOfMeeting) {
         if (!(rules instanceof ObjectNode complete)) {
             return rules;
         }
@@ -134,7 +134,7 @@ public final class RuleCompletion {
                         inheritedBy(chosen),
                         space.scale())) {
                     case RulesOutcome.Complete(Rules complete) ->
-                            underTheMeeting(complete, toDecimals);
+                            withMeetingRules(complete, toDecimals);
                     case RulesOutcome.Refused(Problem problem) ->
                             throw new ProblemException(
                                     problem.because(Refusals.within(path, problem.errors())));
@@ -168,7 +168,7 @@ public final class RuleCompletion {
                 : inherited;
     }
 
-    private Rules underTheMeeting(Rules rules, int decimals) {
+    private Rules withMeetingRules(Rules rules, int decimals) {
         Integer limit = meeting.details().proxyLimit();
         ObjectNode json = rules.toJson();
         json.putObject("delegation").put("depth", limit != null && limit == 0 ? "0" : "1");

@@ -71,9 +71,9 @@ public class MeetingListReads {
                                 .keptUnderLease()
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(MeetingLifecycle.listTag(id)))
-                                .loadedBy((id, required) ->
+                                .loadedBy((id, requiredMicros) ->
                                         reads.read(
-                                                required,
+                                                requiredMicros,
                                                 connection ->
                                                         Optional.of(
                                                                 lists(
@@ -89,7 +89,7 @@ public class MeetingListReads {
 
     Lists ofSpace(UUID spaceId, UUID before) {
         return before.equals(Ids.AFTER_ALL)
-                ? freshness.fromCache(required -> cache.get(spaceId, required).find()).orElseThrow()
+                ? freshness.fromCache(requiredMicros -> cache.get(spaceId, requiredMicros).find()).orElseThrow()
                 : reads.read(connection -> lists(connection, spaceId, before));
     }
 

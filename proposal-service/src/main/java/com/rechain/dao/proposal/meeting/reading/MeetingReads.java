@@ -70,7 +70,7 @@ public class MeetingReads {
 
     /** Returns the meeting, and reloads it if the cached one is older than {@code leastVersion}. */
     Shown require(UUID id, long leastVersion) {
-        Optional<Shown> known = freshness.fromCache(required -> cache.get(id, required).find());
+        Optional<Shown> known = freshness.fromCache(requiredMicros -> cache.get(id, requiredMicros).find());
         if (known.map(shown -> shown.meeting().version()).orElse(0L) < leastVersion) {
             MemoryFirst.leaveEventLoop();
             known = cache.get(id, time.latest()).find();
@@ -78,9 +78,9 @@ public class MeetingReads {
         return known.orElseThrow(() -> Refusals.noMeeting(id));
     }
 
-    private Versioned<Optional<Shown>> load(UUID id, long required) {
+    private Versioned<Optional<Shown>> load(UUID id, long requiredMicros) {
         Versioned<Optional<Meeting>> found =
-                reads.read(required, connection -> rows.find(connection, id));
+                reads.read(requiredMicros, connection -> rows.find(connection, id));
         return new Versioned<>(found.version(), found.value().map(this::shown));
     }
 

@@ -57,7 +57,7 @@ public class MeetingVoteService {
     public record OpenedVote(Meeting meeting, Publication publication) {}
 
     public OpenedVote open(UUID id, Opening opening) {
-        spaces.closed(meetings.require(id).spaceId()).ifPresent(Refusals::refuse);
+        spaces.refusalIfClosed(meetings.require(id).spaceId()).ifPresent(Refusals::refuse);
         Meeting meeting =
                 meetings.change(
                         id,

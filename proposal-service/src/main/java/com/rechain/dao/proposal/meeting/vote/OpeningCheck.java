@@ -22,7 +22,7 @@ record OpeningCheck(MeetingChange change, Opening opening) {
 
     void requireAllowed() {
         change.requireUnfinished();
-        if (!repeatsAtTheEnd()) {
+        if (!isPaperRepeatOfPostalVote()) {
             change.requireLive();
         }
         Meeting meeting = change.meeting();
@@ -59,7 +59,7 @@ record OpeningCheck(MeetingChange change, Opening opening) {
      * Whether this repeats a postal item on paper, dated at the meeting's end and with the same
      * voters. voting-service checks that the first vote had too few secret ballots to decrypt.
      */
-    private boolean repeatsAtTheEnd() {
+    private boolean isPaperRepeatOfPostalVote() {
         return opening.kind() == VoteKind.AGAIN
                 && change.meeting()
                         .item(opening.subjectId())
@@ -70,7 +70,7 @@ record OpeningCheck(MeetingChange change, Opening opening) {
                 && change.meeting().details().endsAt().equals(opening.heldAt());
     }
 
-    void requireSame(MeetingVote running) {
+    void requireSameAsRunning(MeetingVote running) {
         Refusals.require(
                 Set.copyOf(opening.excluded()).equals(Set.copyOf(running.excluded()))
                         && Objects.equals(opening.heldAt(), running.heldAt()),

@@ -25,8 +25,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class RehearsalScheduler {
     private static final Logger LOG = Logger.getLogger(RehearsalScheduler.class);
-    private static final Duration KEPT = Duration.ofDays(1);
-    private static final Duration FOR_LATE_EVENTS = Duration.ofHours(3);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(1);
+    private static final Duration WAIT_FOR_LATE_EVENTS = Duration.ofHours(3);
 
     private static final String OLD =
             "SELECT document FROM meeting WHERE rehearsal = TRUE AND created_at < ? ORDER BY created_at LIMIT 100";
@@ -62,13 +62,13 @@ public class RehearsalScheduler {
     public void tick() {
         Instant now = clock.instant();
         forEachCreatedBefore(
-                now.minus(KEPT),
+                now.minus(MAX_LIFETIME),
                 old -> {
                     if (old.state() != MeetingState.CANCELED) {
                         votes.endRehearsal(old, Proposal.Identity.REHEARSAL);
                     }
                 });
-        Instant settled = now.minus(FOR_LATE_EVENTS);
+        Instant settled = now.minus(WAIT_FOR_LATE_EVENTS);
         forEachCreatedBefore(
                 settled,
                 old -> {

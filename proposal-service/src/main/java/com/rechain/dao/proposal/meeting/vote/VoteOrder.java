@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class VoteOrder {
 
     /** How long a vote lasts if the chair does not close it. */
-    private static final Duration LONGEST = Duration.ofHours(2);
+    private static final Duration MAX_VOTE_DURATION = Duration.ofHours(2);
 
     private final MeetingChange change;
 
@@ -76,7 +76,7 @@ public final class VoteOrder {
         Meeting meeting = change.meeting();
         List<MeetingVote> earlier = votesOn(meeting, opening.subjectId());
         if (!earlier.isEmpty() && earlier.getLast().outcome() == null) {
-            check.requireSame(earlier.getLast());
+            check.requireSameAsRunning(earlier.getLast());
             return Optional.empty();
         }
         check.requireNoNewVote();
@@ -92,7 +92,7 @@ public final class VoteOrder {
         if (kind == VoteKind.FIRST
                 || (opening.textHash() != null
                         && earlier.stream().allMatch(MeetingVote::countsForNothing))) {
-            Refusals.requireSeen(motion.text(), Refusals.required("textHash", opening.textHash()));
+            Refusals.requireTextUnchanged(motion.text(), Refusals.required("textHash", opening.textHash()));
         }
         MeetingItem item = meeting.itemOf(opening.subjectId()).orElseThrow();
         if (item.withdrawn().containsAll(opening.withdrawn())) {
@@ -229,7 +229,7 @@ public final class VoteOrder {
         MeetingVote vote =
                 MeetingVote.opened(
                         Ids.next(), kind, text.hash(), change.now(), heldAt, opening.excluded());
-        new StepOrder(meeting).requireOpening(item, vote, amendment != null);
+        new StepOrder(meeting).requireMayOpenVote(item, vote, amendment != null);
         if (amendment == null) {
             change.replace(item.withVotes(MeetingChange.appended(item.votes(), vote)));
         } else {
@@ -239,7 +239,7 @@ public final class VoteOrder {
                             .withVotes(MeetingChange.appended(amendment.votes(), vote)));
             text = Motions.text(text.title(), text.body(), ContentCheck.BASIC_CHOICES);
         }
-        change.step(StepKind.OPENED, opening.by(), vote.proposalId());
+        change.addStep(StepKind.OPENED, opening.by(), vote.proposalId());
         MeetingPart part =
                 new MeetingPart(
                         meeting.id(),
@@ -266,6 +266,6 @@ public final class VoteOrder {
         MeetingDetails details = change.meeting().details();
         return change.isPostal()
                 ? wording.during(details.startsAt(), details.endsAt())
-                : wording.during(change.now(), change.now().plus(LONGEST));
+                : wording.during(change.now(), change.now().plus(MAX_VOTE_DURATION));
     }
 }

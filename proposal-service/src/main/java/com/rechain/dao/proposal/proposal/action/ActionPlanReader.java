@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 /** Parses and validates a proposal's actions and their delay (timelock); collects all errors. */
 public final class ActionPlanReader {
     private static final int MAX_ACTIONS = 10;
-    private static final long MAX_DELAY = 365L * 24 * 60 * 60;
+    private static final long MAX_DELAY_SECONDS = 365L * 24 * 60 * 60;
     private static final int MAX_DESCRIPTION = 5_000;
 
     private final List<FieldError> errors = new ArrayList<>();
-    private final Predicate<String> plainHost;
+    private final Predicate<String> allowsPlainHttp;
     private final boolean webhooksAllowed;
 
     /**
-     * @param plainHost whether a webhook may reach a host without TLS
+     * @param allowsPlainHttp whether a webhook may reach a host without TLS
      * @param webhooksAllowed whether webhooks are allowed at all
      */
-    public ActionPlanReader(Predicate<String> plainHost, boolean webhooksAllowed) {
-        this.plainHost = plainHost;
+    public ActionPlanReader(Predicate<String> allowsPlainHttp, boolean webhooksAllowed) {
+        this.allowsPlainHttp = allowsPlainHttp;
         this.webhooksAllowed = webhooksAllowed;
     }
 
@@ -42,7 +42,7 @@ public final class ActionPlanReader {
             return new ActionPlan(read, null, null);
         }
         JsonFields fields = new JsonFields("timelock", timelock, errors);
-        Long delay = fields.wholeNumber("delaySeconds", 0, MAX_DELAY);
+        Long delay = fields.wholeNumber("delaySeconds", 0, MAX_DELAY_SECONDS);
         UUID predecessor = fields.id("predecessorId");
         fields.refuseUnknown();
         if (read.isEmpty()) {
@@ -85,7 +85,7 @@ public final class ActionPlanReader {
         }
         Action action =
                 switch (kind) {
-                    case WEBHOOK -> new WebhookReader(fields, plainHost, webhooksAllowed).read();
+                    case WEBHOOK -> new WebhookReader(fields, allowsPlainHttp, webhooksAllowed).read();
                     case ROLE -> role(fields);
                     case SETTINGS -> settings(fields);
                     case MANUAL -> manual(fields);
@@ -112,7 +112,7 @@ public final class ActionPlanReader {
                     "It must be an object with at least one setting to change.");
             return null;
         }
-        if (!isWritable(given)) {
+        if (!hasCanonicalForm(given)) {
             fields.refuse(
                     "changes",
                     "form",
@@ -123,14 +123,14 @@ public final class ActionPlanReader {
     }
 
     /** Whether {@code node} has a canonical form. Half a surrogate pair has none, nor has 1e400. */
-    private static boolean isWritable(JsonNode node) {
+    private static boolean hasCanonicalForm(JsonNode node) {
         return switch (node.getNodeType()) {
             case STRING -> UnicodeText.isWellFormed(node.textValue());
             case NUMBER -> Double.isFinite(node.doubleValue());
             default ->
                     node.properties().stream()
                                     .allMatch(member -> UnicodeText.isWellFormed(member.getKey()))
-                            && node.valueStream().allMatch(ActionPlanReader::isWritable);
+                            && node.valueStream().allMatch(ActionPlanReader::hasCanonicalForm);
         };
     }
 

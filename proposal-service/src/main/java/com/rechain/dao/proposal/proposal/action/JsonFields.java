@@ -23,7 +23,7 @@ final class JsonFields {
     private final String path;
     private final ObjectNode object;
     private final List<FieldError> errors;
-    private final Set<String> known = new HashSet<>();
+    private final Set<String> readNames = new HashSet<>();
 
     JsonFields(String path, JsonNode node, List<FieldError> errors) {
         this.path = path;
@@ -38,7 +38,7 @@ final class JsonFields {
 
     /** The value of a field; null if it is missing or null. */
     @Nullable JsonNode find(String name) {
-        known.add(name);
+        readNames.add(name);
         JsonNode node = object.get(name);
         return node == null || node.isNull() ? null : node;
     }
@@ -50,9 +50,9 @@ final class JsonFields {
             return null;
         }
         String text = WrittenText.clean(node.textValue());
-        Optional<FieldError> flaw = TextRule.lines(1, max).check(path + "." + name, text);
-        flaw.ifPresent(errors::add);
-        return flaw.isEmpty() ? text : null;
+        Optional<FieldError> error = TextRule.lines(1, max).check(path + "." + name, text);
+        error.ifPresent(errors::add);
+        return error.isEmpty() ? text : null;
     }
 
     <E extends Enum<E>> @Nullable E constant(String name, List<E> constants) {
@@ -98,7 +98,7 @@ final class JsonFields {
     /** Adds an error for every field that was not read. */
     void refuseUnknown() {
         for (String name : object.properties().stream().map(Map.Entry::getKey).toList()) {
-            if (!known.contains(name)) {
+            if (!readNames.contains(name)) {
                 refuse(name, "known-member", "There is no such field. Remove it.");
             }
         }

@@ -37,12 +37,12 @@ final class WebhookReader {
             Set.of("authorization", "cookie", "proxy-authorization");
 
     private final JsonFields fields;
-    private final Predicate<String> plainHost;
+    private final Predicate<String> allowsPlainHttp;
     private final boolean webhooksAllowed;
 
-    WebhookReader(JsonFields fields, Predicate<String> plainHost, boolean webhooksAllowed) {
+    WebhookReader(JsonFields fields, Predicate<String> allowsPlainHttp, boolean webhooksAllowed) {
         this.fields = fields;
-        this.plainHost = plainHost;
+        this.allowsPlainHttp = allowsPlainHttp;
         this.webhooksAllowed = webhooksAllowed;
     }
 
@@ -58,7 +58,7 @@ final class WebhookReader {
         if (url == null) {
             return null;
         }
-        WebhookUrl.check("url", url, plainHost)
+        WebhookUrl.check("url", url, allowsPlainHttp)
                 .ifPresent(error -> fields.refuse("url", error.rule(), error.message()));
         return new Action.Webhook(url, headers);
     }

@@ -60,7 +60,7 @@ public record FrozenSettings(
     }
 
     /** The timelock after a vote that was decided at {@code decidedAt}. */
-    public Timelock lockedAt(Instant decidedAt) {
+    public Timelock timelockFrom(Instant decidedAt) {
         Instant challengeEndsAt = decidedAt.plus(Duration.ofSeconds(challengeSeconds));
         Instant eta = challengeEndsAt.plus(Duration.ofSeconds(delaySeconds));
         return new Timelock(challengeEndsAt, eta, eta.plus(Duration.ofSeconds(graceSeconds)));

@@ -12,7 +12,7 @@ public final class Inheritance {
     private Inheritance() {}
 
     /** A copy with only these choices. An election's text also loses the removed candidates. */
-    public static Wording among(List<String> remaining, Wording before, boolean isElection) {
+    public static Wording withChoices(List<String> remaining, Wording before, boolean isElection) {
         List<String> removed =
                 before.choices().stream().filter(name -> !remaining.contains(name)).toList();
         return new Wording(

@@ -28,12 +28,12 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
     public Rules rules() {
         ObjectNode json = first.toJson();
         if (first.method() instanceof Method.Electing election) {
-            int open = election.seats() - elected;
+            int openSeats = election.seats() - elected;
             json.withObjectProperty("method")
-                    .put("seats", Integer.toString(open))
+                    .put("seats", Integer.toString(openSeats))
                     .put(
                             "mostApprovals",
-                            Integer.toString(Math.min(open, election.mostApprovals())));
+                            Integer.toString(Math.min(openSeats, election.mostApprovals())));
         }
         if (cause == Cause.NO_MAJORITY) {
             json.remove(List.of("approval", "minimumApproval"))
@@ -55,8 +55,8 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
      */
     public Wording wording(Wording before, Duration period, Instant now) {
         Wording next =
-                Inheritance.among(choices(before.choices()), before, first.isElection())
-                        .under(rules().canonical())
+                Inheritance.withChoices(choices(before.choices()), before, first.isElection())
+                        .withRules(rules().canonical())
                         .during(now, now.plus(period));
         return elected > 0 ? next.withoutActions() : next;
     }

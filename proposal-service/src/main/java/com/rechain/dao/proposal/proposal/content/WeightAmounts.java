@@ -43,14 +43,14 @@ public final class WeightAmounts {
     }
 
     /** Converts the wording's amounts to other decimals, without changing their meaning. */
-    public static Outcome convert(Wording wording, int from, int to) {
-        if (from == to || !hasAmounts(wording)) {
+    public static Outcome convert(Wording wording, int fromDecimals, int toDecimals) {
+        if (fromDecimals == toDecimals || !hasAmounts(wording)) {
             return new Outcome.Converted(wording);
         }
         List<Action> actions = new ArrayList<>(wording.plan().actions());
         for (int i = 0; i < actions.size(); i++) {
             if (actions.get(i) instanceof Action.Settings(ObjectNode changes)) {
-                switch (RuleAmounts.inSettings(changes).convert(from, to)) {
+                switch (RuleAmounts.inSettings(changes).convert(fromDecimals, toDecimals)) {
                     case Conversion.Converted(JsonNode json) ->
                             actions.set(i, new Action.Settings((ObjectNode) json));
                     case Conversion.Unfit(String field) -> {
@@ -60,13 +60,13 @@ public final class WeightAmounts {
             }
         }
         Wording planned = wording.with(actions);
-        return switch (RuleAmounts.inRules(rules(wording)).convert(from, to)) {
+        return switch (RuleAmounts.inRules(rules(wording)).convert(fromDecimals, toDecimals)) {
             case Conversion.Unfit(String field) -> new Outcome.Unfit("rules." + field);
             case Conversion.Converted(JsonNode json) ->
                     new Outcome.Converted(
                             wording.rules() == null
                                     ? planned
-                                    : planned.under(CanonicalJson.text(json)));
+                                    : planned.withRules(CanonicalJson.text(json)));
         };
     }
 

@@ -32,7 +32,7 @@ public record Wording(
         labels = List.copyOf(labels);
     }
 
-    public Wording under(String canonicalRules) {
+    public Wording withRules(String canonicalRules) {
         return new Wording(
                 title, body, system, choices, labels, canonicalRules, startsAt, endsAt, plan);
     }

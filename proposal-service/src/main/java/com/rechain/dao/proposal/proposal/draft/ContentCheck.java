@@ -103,7 +103,7 @@ public final class ContentCheck {
         List<String> choices = system.map(name -> choices(name, rules)).orElseGet(List::of);
         List<String> labels = labels();
         Instant endsAt = required("endsAt", content.endsAt());
-        rules.ifPresent(read -> checkTogether(read, choices));
+        rules.ifPresent(read -> checkRulesFitChoices(read, choices));
         ActionPlan plan = plans.read(content.actions(), content.timelock());
         errors.addAll(plans.errors());
         if (!errors.isEmpty()) {
@@ -144,7 +144,7 @@ public final class ContentCheck {
         return switch (system) {
             case BASIC, OPTIMISTIC -> {
                 boolean veto = rules.filter(read -> read.provisions().veto() != null).isPresent();
-                yield fixed(given, veto ? VETO_CHOICES : BASIC_CHOICES);
+                yield checkFixedChoices(given, veto ? VETO_CHOICES : BASIC_CHOICES);
             }
             case SINGLE_CHOICE,
                     APPROVAL,
@@ -181,7 +181,7 @@ public final class ContentCheck {
         return texts == null ? List.of() : texts;
     }
 
-    private List<String> fixed(List<@Nullable String> given, List<String> choices) {
+    private List<String> checkFixedChoices(List<@Nullable String> given, List<String> choices) {
         if (!given.isEmpty() && !given.equals(choices)) {
             addError(
                     "choices",
@@ -194,7 +194,7 @@ public final class ContentCheck {
     }
 
     /** Rules that refer to options, to their costs or to their number must fit the choices. */
-    private void checkTogether(Rules rules, List<String> choices) {
+    private void checkRulesFitChoices(Rules rules, List<String> choices) {
         if (errors.isEmpty()
                 && VotingSystem.of(rules.system()).checkOptions(choices.size(), rules)
                         instanceof Parsed.Refused<Integer>(List<Fault> faults)) {

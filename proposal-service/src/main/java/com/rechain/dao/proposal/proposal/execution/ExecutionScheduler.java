@@ -43,8 +43,8 @@ public class ExecutionScheduler {
 
     private int runDue() {
         DueProposals found = executions.claimDue();
-        try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
-            found.claims().forEach(claim -> each.execute(() -> run(claim)));
+        try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            found.claims().forEach(claim -> executor.execute(() -> run(claim)));
         }
         return found.count();
     }

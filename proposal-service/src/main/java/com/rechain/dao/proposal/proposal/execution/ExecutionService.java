@@ -99,12 +99,12 @@ public class ExecutionService {
         if (!proposal.lease().isHeldUntil(claim.leasedUntil())) {
             return Optional.empty();
         }
-        Optional<ActionRow> first = firstOpen(proposal);
+        Optional<ActionRow> first = firstUnfinishedAction(proposal);
         if (first.isEmpty()) {
             finish(proposal, now);
             return Optional.empty();
         }
-        if (!isOpen(proposal, now)) {
+        if (!mayRunActions(proposal, now)) {
             return Optional.empty();
         }
         ActionRow row = first.get();
@@ -170,14 +170,14 @@ public class ExecutionService {
 
     private Optional<Claim> claim(Proposal proposal, Instant now) {
         Timelock lock = timelockOf(proposal);
-        if (!now.isBefore(lock.expiresAt()) && firstOpen(proposal).isEmpty()) {
+        if (!now.isBefore(lock.expiresAt()) && firstUnfinishedAction(proposal).isEmpty()) {
             // All actions are done, and the last one began before the deadline.
             finish(proposal, now);
             return Optional.empty();
         }
         if (!now.isBefore(lock.expiresAt())) {
             proposal.checkAgainAt(null, now);
-            events.expired(proposal, lock.expiresAt());
+            events.sendExpired(proposal, lock.expiresAt());
             fire(proposal, Transition.EXPIRED);
             return Optional.empty();
         }
@@ -199,7 +199,7 @@ public class ExecutionService {
         return predecessor == null || proposals.isFulfilled(predecessor);
     }
 
-    private Optional<ActionRow> firstOpen(Proposal proposal) {
+    private Optional<ActionRow> firstUnfinishedAction(Proposal proposal) {
         return actions.of(proposal.id()).stream()
                 .filter(row -> row.status() != ActionStatus.DONE)
                 .findFirst();
@@ -207,7 +207,7 @@ public class ExecutionService {
 
     /** Whether the next action needs an admin: to do it, or to retry it. */
     private boolean needsAdmin(Proposal proposal) {
-        return firstOpen(proposal).filter(row -> needsAdmin(proposal, row)).isPresent();
+        return firstUnfinishedAction(proposal).filter(row -> needsAdmin(proposal, row)).isPresent();
     }
 
     private static boolean needsAdmin(Proposal proposal, ActionRow row) {
@@ -226,14 +226,14 @@ public class ExecutionService {
 
     private void finish(Proposal proposal, Instant now) {
         proposal.markExecuted(now);
-        events.executed(proposal, now);
+        events.sendExecuted(proposal, now);
         fire(proposal, Transition.EXECUTED);
     }
 
     private void recordFailure(Proposal proposal, LeasedAction leased, String detail, Instant now) {
         actions.markFailed(proposal.id(), leased.position());
         proposal.markActionFailed(now);
-        events.executionFailed(proposal, leased.position(), detail, now);
+        events.sendExecutionFailed(proposal, leased.position(), detail, now);
         fire(proposal, Transition.FALTERED);
     }
 
@@ -241,7 +241,7 @@ public class ExecutionService {
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), transition));
     }
 
-    private static boolean isOpen(Proposal proposal, Instant now) {
+    private static boolean mayRunActions(Proposal proposal, Instant now) {
         return proposal.status().isPendingExecution() && timelockOf(proposal).isOpenAt(now);
     }
 

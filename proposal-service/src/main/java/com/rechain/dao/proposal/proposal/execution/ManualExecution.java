@@ -66,7 +66,7 @@ public class ManualExecution {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (!isTurnOf(proposal, position)) {
+        if (!isNextManualAction(proposal, position)) {
             return new ExecutionOutcome.NotItsTurn(position);
         }
         actions.markDone(id, position, by, note, now);
@@ -95,7 +95,7 @@ public class ManualExecution {
                 : null;
     }
 
-    private boolean isTurnOf(Proposal proposal, int position) {
+    private boolean isNextManualAction(Proposal proposal, int position) {
         List<Action> plan = proposal.plan().actions();
         return position >= 1
                 && position <= plan.size()

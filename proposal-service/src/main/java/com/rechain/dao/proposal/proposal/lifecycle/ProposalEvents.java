@@ -78,19 +78,19 @@ public class ProposalEvents {
     /** {@code proposal.expired.v1}. */
     public record Expired(UUID proposalId, UUID spaceId, Instant expiredAt) {}
 
-    public void published(Proposal proposal) {
+    public void sendPublished(Proposal proposal) {
         // No flush is needed: only the row's version is stale, and the event does not contain it.
         append("proposal.published.v1", proposal, Publication.of(ProposalRow.of(proposal)));
     }
 
-    public void started(Proposal proposal, Instant startedAt) {
+    public void sendStarted(Proposal proposal, Instant startedAt) {
         append(
                 "proposal.started.v1",
                 proposal,
                 new Started(proposal.id(), proposal.spaceId(), startedAt));
     }
 
-    public void canceled(Proposal proposal, UUID by, String reason, Instant now) {
+    public void sendCanceled(Proposal proposal, UUID by, String reason, Instant now) {
         append(
                 "proposal.canceled.v1",
                 proposal,
@@ -103,14 +103,14 @@ public class ProposalEvents {
                         proposal.isRehearsed()));
     }
 
-    public void concluded(Proposal proposal, ProposalOutcome outcome, Instant concludedAt) {
+    public void sendConcluded(Proposal proposal, ProposalOutcome outcome, Instant concludedAt) {
         append(
                 "proposal.concluded.v1",
                 proposal,
                 new Concluded(proposal.id(), proposal.spaceId(), outcome, concludedAt));
     }
 
-    public void signingOpened(Proposal proposal, FrozenSettings terms, Instant now) {
+    public void sendSigningOpened(Proposal proposal, FrozenSettings terms, Instant now) {
         append(
                 "proposal.signing-opened.v1",
                 proposal,
@@ -124,14 +124,14 @@ public class ProposalEvents {
                         now));
     }
 
-    public void extended(Proposal proposal, Instant endsAt, String reason, Instant movedAt) {
+    public void sendExtended(Proposal proposal, Instant endsAt, String reason, Instant movedAt) {
         append(
                 "proposal.extended.v1",
                 proposal,
                 new Extended(proposal.id(), proposal.spaceId(), endsAt, reason, movedAt));
     }
 
-    public void queued(Proposal proposal, Timelock lock) {
+    public void sendQueued(Proposal proposal, Timelock lock) {
         append(
                 "proposal.queued.v1",
                 proposal,
@@ -144,7 +144,7 @@ public class ProposalEvents {
                         lock.expiresAt()));
     }
 
-    public void vetoed(Proposal proposal, UUID by, String reason, Instant now) {
+    public void sendVetoed(Proposal proposal, UUID by, String reason, Instant now) {
         append(
                 "proposal.vetoed.v1",
                 proposal,
@@ -152,7 +152,7 @@ public class ProposalEvents {
     }
 
     /** All actions are done. */
-    public void executed(Proposal proposal, Instant now) {
+    public void sendExecuted(Proposal proposal, Instant now) {
         append(
                 "proposal.executed.v1",
                 proposal,
@@ -160,7 +160,7 @@ public class ProposalEvents {
     }
 
     /** {@code action} has failed. It is retried only when an admin asks for it. */
-    public void executionFailed(Proposal proposal, int action, String detail, Instant now) {
+    public void sendExecutionFailed(Proposal proposal, int action, String detail, Instant now) {
         append(
                 "proposal.execution-failed.v1",
                 proposal,
@@ -168,7 +168,7 @@ public class ProposalEvents {
     }
 
     /** The deadline passed before all actions were done. */
-    public void expired(Proposal proposal, Instant expiredAt) {
+    public void sendExpired(Proposal proposal, Instant expiredAt) {
         append(
                 "proposal.expired.v1",
                 proposal,

@@ -96,9 +96,9 @@ public class ProposalPermissions {
     private PublishPermission decide(ProposalRow row, PublishingFacts facts) {
         WeightSource weights = kinds.weightsOf(facts);
         SpaceRole ofSpace = facts.settings().settings().proposing().role();
-        SpaceRole least =
+        SpaceRole minRole =
                 ofSpace.isAtLeast(config.proposingRole()) ? ofSpace : config.proposingRole();
-        return switch (spaces.admit(row.spaceId(), facts.membership(), least)) {
+        return switch (spaces.admit(row.spaceId(), facts.membership(), minRole)) {
             case PermissionOutcome.Refused(Problem problem) ->
                     new PublishPermission.Refused(problem);
             case PermissionOutcome.Admitted(SpaceRole role) ->
@@ -121,20 +121,20 @@ public class ProposalPermissions {
         if (unfitWeights.isPresent()) {
             return unfitWeights;
         }
-        BigInteger least = weights.requiredWeight(facts);
-        if (facts.ownWeight().compareTo(least) < 0) {
-            return Optional.of(belowThreshold(least, facts, weights));
+        BigInteger minWeight = weights.requiredWeight(facts);
+        if (facts.ownWeight().compareTo(minWeight) < 0) {
+            return Optional.of(belowThreshold(minWeight, facts, weights));
         }
         return facts.refusedChanges().stream()
                 .findFirst()
                 .map(refused ->
-                        unfit(
+                        invalidSettingsAction(
                                 indexOf(refused.index(), row.wording().plan().actions()),
                                 refused.why()));
     }
 
     private static Problem belowThreshold(
-            BigInteger least, PublishingFacts facts, WeightSource weights) {
+            BigInteger minWeight, PublishingFacts facts, WeightSource weights) {
         BigInteger weight = facts.ownWeight();
         WeightScale scale = facts.scale();
         return ProposalProblem.PROPOSAL_THRESHOLD
@@ -142,11 +142,11 @@ public class ProposalPermissions {
                         "To publish a proposal in this space, your "
                                 + weights.thresholdWeightName()
                                 + " voting weight must be at least "
-                                + scale.text(least)
+                                + scale.text(minWeight)
                                 + ". It is "
                                 + scale.text(weight)
                                 + ".")
-                .and("threshold", least.toString())
+                .and("threshold", minWeight.toString())
                 .and("weight", weight.toString());
     }
 
@@ -159,7 +159,7 @@ public class ProposalPermissions {
                 .orElseThrow();
     }
 
-    private static Problem unfit(int index, String why) {
+    private static Problem invalidSettingsAction(int index, String why) {
         return ProposalProblem.ACTION_UNFIT
                 .with(
                         "The space would refuse the new settings. Edit the action, then publish again.")

@@ -53,8 +53,8 @@ public enum ProposalState {
             case VETOED -> VETOED;
             case EXECUTED -> EXECUTED;
             case CONCLUDED -> decided(row.outcome());
-            case TIMELOCKED -> locked(timelockOf(row), QUEUED, now);
-            case FALTERED -> locked(timelockOf(row), EXECUTED_WITH_ERRORS, now);
+            case TIMELOCKED -> timelockedState(timelockOf(row), QUEUED, now);
+            case FALTERED -> timelockedState(timelockOf(row), EXECUTED_WITH_ERRORS, now);
             case PUBLISHED -> row.outcome() == null ? running(row, now) : decided(row.outcome());
         };
     }
@@ -82,11 +82,11 @@ public enum ProposalState {
         return Objects.requireNonNull(row.timelock(), "The proposal has no timelock");
     }
 
-    private static ProposalState locked(Timelock lock, ProposalState open, Instant now) {
+    private static ProposalState timelockedState(Timelock lock, ProposalState afterChallenge, Instant now) {
         if (!now.isBefore(lock.expiresAt())) {
             return EXPIRED;
         }
-        return now.isBefore(lock.challengeEndsAt()) ? CHALLENGE : open;
+        return now.isBefore(lock.challengeEndsAt()) ? CHALLENGE : afterChallenge;
     }
 
     private static ProposalState running(Timeline row, Instant now) {

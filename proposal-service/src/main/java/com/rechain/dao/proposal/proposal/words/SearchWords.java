@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public final class SearchWords {
     // The maximum word length that InnoDB indexes (innodb_ft_max_token_size).
-    private static final int LONGEST = 84;
+    private static final int MAX_TOKEN_LENGTH = 84;
     private static final Pattern RUN = Pattern.compile("[\\p{L}\\p{M}\\p{N}]+");
     private static final Pattern ACCENTS =
             Pattern.compile("(?<=[\\p{IsLatin}\\p{IsGreek}\\p{IsCyrillic}])\\p{Mn}+");
@@ -76,7 +76,7 @@ public final class SearchWords {
                         code.append("q%05x".formatted(c));
                     }
                 });
-        return code.substring(0, Math.min(LONGEST, code.length()));
+        return code.substring(0, Math.min(MAX_TOKEN_LENGTH, code.length()));
     }
 
     /** Splits a text into runs of letters. Scripts with and without spaces are never in one run. */

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /** Stores the words of each proposal for the full-text index. */
 @ApplicationScoped
 public class WordIndex {
-    private static final int BATCH = 50;
+    private static final int BATCH_SIZE = 50;
     private static final String STORE = "UPDATE proposal SET words = :words WHERE id = :id";
     private static final String ANY_MISSING = "SELECT 1 FROM proposal p WHERE p.words IS NULL";
     private static final String LOCK_MISSING =
@@ -52,14 +52,14 @@ public class WordIndex {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void catchUp() {
         if (isDue.getAsBoolean()) {
-            work.drain(() -> QuarkusTransaction.requiringNew().call(this::storeMissing) == BATCH);
+            work.drain(() -> QuarkusTransaction.requiringNew().call(this::storeMissing) == BATCH_SIZE);
         }
     }
 
     private int storeMissing() {
         List<?> missing =
                 entities.createNativeQuery(LOCK_MISSING, Object[].class)
-                        .setParameter("batch", BATCH)
+                        .setParameter("batch", BATCH_SIZE)
                         .getResultList();
         for (Object proposal : missing) {
             Object[] row = (Object[]) proposal;

@@ -92,19 +92,19 @@ public final class ProposalListQuery {
 
     private List<ListRow> read(Connection connection) throws SQLException {
         // On a later page, sort by the keys as they were when the first page was read.
-        Long changes = keysChange && cursor != null ? cursor.changes() : null;
-        Sql sql = changes == null ? byCurrentKeys() : byKeysAt(changes);
-        return sql.list(connection, row -> row(row, changes));
+        Long firstPageChangeNumber = keysChange && cursor != null ? cursor.changes() : null;
+        Sql sql = firstPageChangeNumber == null ? byCurrentKeys() : byKeysAt(firstPageChangeNumber);
+        return sql.list(connection, row -> row(row, firstPageChangeNumber));
     }
 
-    private ListRow row(ResultSet row, @Nullable Long changes) throws SQLException {
+    private ListRow row(ResultSet row, @Nullable Long firstPageChangeNumber) throws SQLException {
         ProposalSummary proposal = ProposalSummary.read(row, now);
-        Instant key = Columns.instant(row, changes == null ? sort.column() : "sort_key");
-        Long shown = keysChange ? Long.valueOf(row.getLong("last_change")) : null;
+        Instant key = Columns.instant(row, firstPageChangeNumber == null ? sort.column() : "sort_key");
+        Long latestChangeNumber = keysChange ? Long.valueOf(row.getLong("last_change")) : null;
         return new ListRow(
                 proposal,
-                new ListCursor(sort, key, proposal.id(), changes == null ? shown : changes),
-                changes != null && shown != null && shown < changes);
+                new ListCursor(sort, key, proposal.id(), firstPageChangeNumber == null ? latestChangeNumber : firstPageChangeNumber),
+                firstPageChangeNumber != null && latestChangeNumber != null && latestChangeNumber < firstPageChangeNumber);
     }
 
     private Sql byCurrentKeys() {
@@ -123,15 +123,15 @@ public final class ProposalListQuery {
     /** The page sorted by the keys as they were at this sort history change number. */
     private Sql byKeysAt(long changes) {
         String column = sort.column();
-        Sql same =
+        Sql unchanged =
                 Sql.of("SELECT STRAIGHT_JOIN p.id, p.%s AS sort_key FROM ".formatted(column))
                         .add(tables());
-        filter(same, labelFirst);
-        same.where(
+        filter(unchanged, labelFirst);
+        unchanged.where(
                 "NOT EXISTS (SELECT 1 FROM proposal_sort_history later"
                         + " WHERE later.proposal_id = p.id AND later.change_number > ?)",
                 changes);
-        limitToPage(same, "p." + column);
+        limitToPage(unchanged, "p." + column);
 
         Sql changed =
                 Sql.of(
@@ -149,7 +149,7 @@ public final class ProposalListQuery {
         return Sql.of(COLUMNS)
                 .add(LAST_CHANGE)
                 .add(", page.sort_key FROM (SELECT found.id, found.sort_key FROM ((")
-                .add(same)
+                .add(unchanged)
                 .add(") UNION ALL (")
                 .add(changed)
                 .add(")) found")

@@ -16,9 +16,9 @@ public final class SearchTerms {
     public static final int MAX_LENGTH = 200;
 
     private static final int MAX_TERMS = 10;
-    private static final int SHORT = 2;
+    private static final int MAX_SHORT_WORD_LENGTH = 2;
     // Nearly every proposal contains these. They only make a search with other words slower.
-    private static final Set<String> COMMON =
+    private static final Set<String> STOP_WORDS =
             Set.of(
                     "a", "about", "an", "and", "are", "as", "at", "be", "by", "for", "from", "in",
                     "is", "it", "of", "on", "or", "that", "the", "this", "to", "we", "will",
@@ -29,7 +29,7 @@ public final class SearchTerms {
     /** The expression for {@code text}; empty if it has no words. */
     public static Optional<String> expression(String text) {
         List<String> words = SearchWords.forSearch(text);
-        List<String> uncommon = words.stream().filter(word -> !COMMON.contains(word)).toList();
+        List<String> uncommon = words.stream().filter(word -> !STOP_WORDS.contains(word)).toList();
         List<String> terms = uncommon.isEmpty() ? words : uncommon;
         return terms.isEmpty()
                 ? Optional.empty()
@@ -45,7 +45,7 @@ public final class SearchTerms {
      * whole, unless it is the only one.
      */
     private static String term(String word, boolean alone) {
-        boolean whole = !alone && word.length() <= SHORT && word.charAt(0) < 0x7F;
+        boolean whole = !alone && word.length() <= MAX_SHORT_WORD_LENGTH && word.charAt(0) < 0x7F;
         return '+' + SearchWords.encode(word) + (whole ? "" : "*");
     }
 }

@@ -30,8 +30,8 @@ import java.util.UUID;
 @Startup
 @ApplicationScoped
 public class SpaceDirectory {
-    private static final Duration ABSENT_FOR = Duration.ofSeconds(1);
-    private static final int WARMED = 200;
+    private static final Duration NOT_FOUND_TTL = Duration.ofSeconds(1);
+    private static final int PRELOADED_KEYS = 200;
 
     private final TieredCache<UUID, SpaceReference> cache;
     private final Invalidations invalidations;
@@ -56,12 +56,12 @@ public class SpaceDirectory {
                                         Codec.json(json, SpaceReference.class))
                                 .living(config.cache().ttl())
                                 .keptUnderLease()
-                                .absentFor(ABSENT_FOR)
+                                .absentFor(NOT_FOUND_TTL)
                                 .upTo(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(tag(id)))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(PRELOADED_KEYS)
                                 .build());
         this.invalidations = invalidations;
         this.reads = reads;
@@ -108,8 +108,8 @@ public class SpaceDirectory {
         return new DirectoryLookup.Known(space);
     }
 
-    private Versioned<Optional<SpaceReference>> load(UUID id, long required) {
-        return reads.read(required, connection -> SpaceReferenceRepository.find(connection, id));
+    private Versioned<Optional<SpaceReference>> load(UUID id, long requiredMicros) {
+        return reads.read(requiredMicros, connection -> SpaceReferenceRepository.find(connection, id));
     }
 
     private static String tag(UUID id) {

@@ -27,23 +27,23 @@ public class SpacePermissions {
     }
 
     /**
-     * Admits members whose role is at least {@code least}. After an admission, the space is
+     * Admits members whose role is at least {@code minRole}. After an admission, the space is
      * guaranteed to be stored in this service.
      */
-    public PermissionOutcome admit(UUID spaceId, UUID userId, SpaceRole least) {
-        return admit(spaceId, members.exact(spaceId, userId), least);
+    public PermissionOutcome admit(UUID spaceId, UUID userId, SpaceRole minRole) {
+        return admit(spaceId, members.exact(spaceId, userId), minRole);
     }
 
     /** Checks the role of a {@code membership} that was already looked up. */
-    public PermissionOutcome admit(UUID spaceId, Membership membership, SpaceRole least) {
+    public PermissionOutcome admit(UUID spaceId, Membership membership, SpaceRole minRole) {
         return switch (membership) {
-            case Membership.Member(SpaceRole role) when role.isAtLeast(least) ->
+            case Membership.Member(SpaceRole role) when role.isAtLeast(minRole) ->
                     admitIfKnown(spaceId, role);
             case Membership.Member _ ->
                     refuse(
                             PlatformProblem.FORBIDDEN.with(
                                     "For this, you need the role "
-                                            + least
+                                            + minRole
                                             + " or higher in the space."));
             case Membership.NotMember _ -> refuseNonMember(spaceId);
             case Membership.Unknown _ -> refuse(ProposalProblem.membershipUnknown());
@@ -54,15 +54,15 @@ public class SpacePermissions {
      * Admits members as {@link #admit(UUID, UUID, SpaceRole)} does, but only if the space is open.
      * For everything that adds to the space.
      */
-    public PermissionOutcome admitToOpen(UUID spaceId, UUID userId, SpaceRole least) {
-        PermissionOutcome admission = admit(spaceId, userId, least);
+    public PermissionOutcome admitToOpen(UUID spaceId, UUID userId, SpaceRole minRole) {
+        PermissionOutcome admission = admit(spaceId, userId, minRole);
         return admission instanceof PermissionOutcome.Admitted
-                ? closed(spaceId).map(SpacePermissions::refuse).orElse(admission)
+                ? refusalIfClosed(spaceId).map(SpacePermissions::refuse).orElse(admission)
                 : admission;
     }
 
     /** The problem if operators of the platform have closed the space. */
-    public Optional<Problem> closed(UUID spaceId) {
+    public Optional<Problem> refusalIfClosed(UUID spaceId) {
         return spaces.find(spaceId) instanceof DirectoryLookup.Known(SpaceReference space)
                 ? Optional.ofNullable(space.closedReason()).map(ProposalProblem::spaceClosed)
                 : Optional.empty();

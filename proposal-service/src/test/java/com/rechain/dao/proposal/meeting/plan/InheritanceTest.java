@@ -50,7 +50,7 @@ class InheritanceTest {
                         NOW,
                         ActionPlan.NONE);
 
-        Wording next = Inheritance.among(List.of("Bo", "Chen"), first, true);
+        Wording next = Inheritance.withChoices(List.of("Bo", "Chen"), first, true);
 
         assertThat(next)
                 .hasNoNullFieldsOrProperties()

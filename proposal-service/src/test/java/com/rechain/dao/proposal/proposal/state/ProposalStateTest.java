@@ -152,7 +152,7 @@ class ProposalStateTest {
                         0,
                         SpaceRole.MEMBER);
 
-        assertThat(terms.lockedAt(END))
+        assertThat(terms.timelockFrom(END))
                 .isEqualTo(
                         new Timelock(
                                 END.plusSeconds(60), END.plusSeconds(90), END.plusSeconds(100)));

@@ -94,8 +94,8 @@ public final class Abi {
     /**
      * The {@code bytes} or {@code string} in a field, counted from 0, of the tuple at an offset.
      */
-    public static byte[] bytes(byte[] data, int tuple, int field) {
-        int start = tuple + size(data, tuple + field * WORD);
+    public static byte[] bytes(byte[] data, int tupleOffset, int field) {
+        int start = tupleOffset + size(data, tupleOffset + field * WORD);
         return slice(data, start + WORD, size(data, start));
     }
 

@@ -27,7 +27,7 @@ public final class WeightedPatternTally implements Tally {
             return;
         }
         BigInteger[] each =
-                count.weight().divideAndRemainder(BigInteger.valueOf(nonZero(count.ballots())));
+                count.weight().divideAndRemainder(BigInteger.valueOf(requireNonZero(count.ballots())));
         if (each[1].signum() != 0) {
             throw new IllegalArgumentException(
                     "ballots that are added together must have the same weight: " + count);
@@ -86,7 +86,7 @@ public final class WeightedPatternTally implements Tally {
         return new Count(pattern.weight().multiply(BigInteger.valueOf(count)), count);
     }
 
-    private static long nonZero(long count) {
+    private static long requireNonZero(long count) {
         if (count == 0) {
             throw new IllegalArgumentException("a weight was added without ballots");
         }

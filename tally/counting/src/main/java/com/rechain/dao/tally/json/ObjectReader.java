@@ -187,11 +187,11 @@ public final class ObjectReader {
     public SortedSet<Integer> options(String field) {
         SortedSet<Integer> options = new TreeSet<>();
         JsonNode list = object.path(field);
-        boolean right = list.isArray();
+        boolean isValid = list.isArray();
         for (JsonNode option : list) {
-            right &= option.isInt() && option.intValue() > 0 && options.add(option.intValue());
+            isValid &= option.isInt() && option.intValue() > 0 && options.add(option.intValue());
         }
-        if (!right) {
+        if (!isValid) {
             fault(field, "options", "A list of different option numbers is expected.");
         }
         return options;

@@ -29,18 +29,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StrictJson {
 
-    private static final int DEEPEST = 64;
-    private static final int LONGEST_NUMBER = 400;
-    private static final int LONGEST_NAME = 100;
-    private static final String EXPONENT = "Number exponent too long";
+    private static final int MAX_DEPTH = 64;
+    private static final int MAX_NUMBER_LENGTH = 400;
+    private static final int MAX_QUOTED_NAME_LENGTH = 100;
+    private static final String EXPONENT_TOO_LONG = "Number exponent too long";
 
     private static final JsonMapper MAPPER =
             JsonMapper.builder(
                             JsonFactory.builder()
                                     .streamReadConstraints(
                                             StreamReadConstraints.builder()
-                                                    .maxNestingDepth(DEEPEST)
-                                                    .maxNumberLength(LONGEST_NUMBER)
+                                                    .maxNestingDepth(MAX_DEPTH)
+                                                    .maxNumberLength(MAX_NUMBER_LENGTH)
                                                     .build())
                                     .build())
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -132,7 +132,7 @@ public final class StrictJson {
 
     /** For a number such as 1e99999999999, which the parser accepts but a tree cannot hold. */
     private static StreamConstraintsException tooLarge(JsonParser parser) {
-        return new StreamConstraintsException(EXPONENT, parser.currentLocation());
+        return new StreamConstraintsException(EXPONENT_TOO_LONG, parser.currentLocation());
     }
 
     /** Describes a syntax error and its position in one sentence. */
@@ -162,15 +162,15 @@ public final class StrictJson {
         }
         if (cause.startsWith("Document nesting depth")) {
             return new Fault(
-                    "", "json", "More than %d levels are nested%s.".formatted(DEEPEST, where));
+                    "", "json", "More than %d levels are nested%s.".formatted(MAX_DEPTH, where));
         }
         if (cause.startsWith("Number value length")) {
             return new Fault(
                     "",
                     "json",
-                    "A number has more than %d characters%s.".formatted(LONGEST_NUMBER, where));
+                    "A number has more than %d characters%s.".formatted(MAX_NUMBER_LENGTH, where));
         }
-        if (cause.equals(EXPONENT)) {
+        if (cause.equals(EXPONENT_TOO_LONG)) {
             return new Fault(
                     "", "json", "A number has too many digits in its exponent" + where + ".");
         }
@@ -185,7 +185,7 @@ public final class StrictJson {
     private static String quoted(String cause) {
         String name = cause.substring(cause.indexOf('\'') + 1, cause.lastIndexOf('\''));
         String line = name.replaceAll("\\p{Cntrl}", " ");
-        return line.length() <= LONGEST_NAME ? line : line.substring(0, LONGEST_NAME) + "…";
+        return line.length() <= MAX_QUOTED_NAME_LENGTH ? line : line.substring(0, MAX_QUOTED_NAME_LENGTH) + "…";
     }
 
     private static String where(@Nullable JsonLocation at) {

@@ -102,19 +102,19 @@ public final class MeetingOrder {
         if (phase == Phase.NOTICED) {
             phase = Phase.SITTING;
         }
-        return unlessSitting();
+        return checkInSession();
     }
 
     /** Corrects the notice. Postal votes may keep running, because their terms do not change. */
     public Optional<Breach> corrected() {
         List<Vote> all = isPostal ? List.of() : List.copyOf(votes.values());
-        return unlessSitting()
-                .or(() -> unlessEnded(all))
-                .or(() -> when(all.stream().anyMatch(Vote::hasDecided), Breach.MEETING_VOTED));
+        return checkInSession()
+                .or(() -> checkAllEnded(all))
+                .or(() -> breachIf(all.stream().anyMatch(Vote::hasDecided), Breach.MEETING_VOTED));
     }
 
     public Optional<Breach> amended(UUID itemId) {
-        return unlessSitting().or(() -> unlessAmendable(votesOn(itemId)));
+        return checkInSession().or(() -> checkAmendable(votesOn(itemId)));
     }
 
     /**
@@ -124,9 +124,9 @@ public final class MeetingOrder {
             UUID itemId, UUID voteId, Question question, boolean isAfterwards) {
         List<Vote> earlier = votesOn(itemId);
         Optional<Breach> breach =
-                unlessSitting()
-                        .or(() -> when(votes.containsKey(voteId), Breach.VOTE_OUT_OF_TURN))
-                        .or(() -> unlessVotable(earlier, question, isAfterwards));
+                checkInSession()
+                        .or(() -> breachIf(votes.containsKey(voteId), Breach.VOTE_OUT_OF_TURN))
+                        .or(() -> checkVotable(earlier, question, isAfterwards));
         if (breach.isEmpty()) {
             earlier.add(new Vote(question));
             votes.put(voteId, earlier.getLast());
@@ -145,14 +145,14 @@ public final class MeetingOrder {
 
     public Optional<Breach> minutes() {
         Optional<Breach> breach =
-                unlessSitting().or(() -> unlessEnded(List.copyOf(votes.values())));
+                checkInSession().or(() -> checkAllEnded(List.copyOf(votes.values())));
         if (breach.isEmpty()) {
             phase = Phase.FINISHED;
         }
         return breach;
     }
 
-    private Optional<Breach> unlessSitting() {
+    private Optional<Breach> checkInSession() {
         return switch (phase) {
             case NEW, NOTICED -> Optional.of(Breach.NOT_NOTICED);
             case SITTING -> Optional.empty();
@@ -160,30 +160,30 @@ public final class MeetingOrder {
         };
     }
 
-    private Optional<Breach> unlessVotable(
+    private Optional<Breach> checkVotable(
             List<Vote> earlier, Question question, boolean isAfterwards) {
         return switch (question) {
-            case AMENDMENT -> unlessAmendable(earlier);
+            case AMENDMENT -> checkAmendable(earlier);
             case MOTION ->
-                    when(isPostal && !isPostalTurn(earlier, isAfterwards), Breach.POSTAL)
-                            .or(() -> unlessEnded(earlier));
+                    breachIf(isPostal && !isPostalVoteAllowed(earlier, isAfterwards), Breach.POSTAL)
+                            .or(() -> checkAllEnded(earlier));
             case SECOND_ROUND ->
-                    when(isPostal, Breach.POSTAL)
-                            .or(() -> unlessEnded(earlier))
-                            .or(() -> when(!hasResult(earlier), Breach.NO_FIRST_ROUND));
+                    breachIf(isPostal, Breach.POSTAL)
+                            .or(() -> checkAllEnded(earlier))
+                            .or(() -> breachIf(!hasResult(earlier), Breach.NO_FIRST_ROUND));
         };
     }
 
-    private Optional<Breach> unlessAmendable(List<Vote> earlier) {
+    private Optional<Breach> checkAmendable(List<Vote> earlier) {
         boolean isVoted =
                 earlier.stream()
                         .anyMatch(vote -> vote.question != Question.AMENDMENT && vote.hasDecided());
-        return when(isPostal, Breach.POSTAL)
-                .or(() -> when(isVoted, Breach.ITEM_VOTED))
-                .or(() -> unlessEnded(earlier));
+        return breachIf(isPostal, Breach.POSTAL)
+                .or(() -> breachIf(isVoted, Breach.ITEM_VOTED))
+                .or(() -> checkAllEnded(earlier));
     }
 
-    private static boolean isPostalTurn(List<Vote> earlier, boolean isAfterwards) {
+    private static boolean isPostalVoteAllowed(List<Vote> earlier, boolean isAfterwards) {
         if (earlier.isEmpty()) {
             return !isAfterwards;
         }
@@ -198,11 +198,11 @@ public final class MeetingOrder {
                         vote -> vote.question == Question.MOTION && vote.ending != Ending.CANCELED);
     }
 
-    private static Optional<Breach> unlessEnded(List<Vote> earlier) {
-        return when(earlier.stream().anyMatch(vote -> vote.ending == null), Breach.VOTE_RUNNING);
+    private static Optional<Breach> checkAllEnded(List<Vote> earlier) {
+        return breachIf(earlier.stream().anyMatch(vote -> vote.ending == null), Breach.VOTE_RUNNING);
     }
 
-    private static Optional<Breach> when(boolean isBroken, Breach breach) {
+    private static Optional<Breach> breachIf(boolean isBroken, Breach breach) {
         return isBroken ? Optional.of(breach) : Optional.empty();
     }
 

@@ -85,7 +85,7 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
         }
         return rules.method() instanceof Method.Scoring
                 ? List.of()
-                : faultsOfSum(valid, valid.multiply(BigInteger.valueOf(mostTicks(rules))));
+                : faultsOfSum(valid, valid.multiply(BigInteger.valueOf(maxApprovals(rules))));
     }
 
     /**
@@ -137,7 +137,7 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
                         least.equals(most) ? least : least + " to " + most);
     }
 
-    private int mostTicks(Rules rules) {
+    private int maxApprovals(Rules rules) {
         return switch (rules.method()) {
             case Method.Electing election -> election.mostApprovals();
             case Method.Budget budget when budget.mostApprovals() > 0 -> budget.mostApprovals();

@@ -92,21 +92,21 @@ public enum DecidedBy {
         if (system == SystemName.BASIC && drawn) {
             return DRAW;
         }
-        return isTie(system, result) && !drawn ? TIE : bars(result);
+        return isTie(system, result) && !drawn ? TIE : missedThreshold(result);
     }
 
     private static boolean isTie(SystemName system, JsonNode result) {
         JsonNode approval = result.path("approval");
         // If two thirds are required, equal weight for and against is not a tie but a defeat.
-        boolean atTheBar =
+        boolean isExactlyAtThreshold =
                 approval.path("left").equals(approval.path("right"))
                         && holds(result.path("minimumApproval"));
         return !result.path("tied").isEmpty()
                 && isAboveZero(result.at("/cast/weight"))
-                && (system != SystemName.BASIC || atTheBar);
+                && (system != SystemName.BASIC || isExactlyAtThreshold);
     }
 
-    private static DecidedBy bars(JsonNode result) {
+    private static DecidedBy missedThreshold(JsonNode result) {
         if (!hasSupport(result)) {
             return NO_SUPPORT;
         }

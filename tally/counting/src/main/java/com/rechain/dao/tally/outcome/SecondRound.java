@@ -31,18 +31,18 @@ public final class SecondRound {
      * rejected.
      */
     private static List<Integer> bestOf(
-            List<Integer> tooFew, long open, Rules rules, List<Rational> scores) {
-        DefaultOption none = rules.provisions().defaultOption();
-        Rational refusing =
-                none == null ? Rational.ZERO : scores.get(none.among(scores.size()) - 1);
+            List<Integer> tooFew, long openSeats, Rules rules, List<Rational> scores) {
+        DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
+        Rational defaultOptionVotes =
+                noneOfTheOthers == null ? Rational.ZERO : scores.get(noneOfTheOthers.among(scores.size()) - 1);
         List<Rational> best =
                 tooFew.stream()
                         .map(one -> scores.get(one - 1))
-                        .filter(votes -> votes.compareTo(refusing) > 0)
+                        .filter(votes -> votes.compareTo(defaultOptionVotes) > 0)
                         .sorted(Comparator.reverseOrder())
-                        .limit(2 * open)
+                        .limit(2 * openSeats)
                         .toList();
-        return best.size() > open
+        return best.size() > openSeats
                 ? tooFew.stream().filter(one -> best.contains(scores.get(one - 1))).toList()
                 : List.of();
     }

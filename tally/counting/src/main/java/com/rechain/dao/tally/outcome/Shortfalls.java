@@ -24,9 +24,9 @@ record Shortfalls(Rules rules, JsonNode result) {
             return List.of();
         }
         List<Integer> voted = tooFew().stream().filter(one -> votes(one).signum() > 0).toList();
-        Rule withoutSupport = refusing().signum() > 0 ? Rule.DEFAULT_OPTION : Rule.NO_VOTE;
+        Rule withoutSupport = defaultOptionVotes().signum() > 0 ? Rule.DEFAULT_OPTION : Rule.NO_VOTE;
         return List.of(
-                ground(withoutSupport, tooFew(), one -> votes(one).compareTo(refusing()) <= 0),
+                ground(withoutSupport, tooFew(), one -> votes(one).compareTo(defaultOptionVotes()) <= 0),
                 ground(Rule.MAJORITY, voted, one -> isMissed(bars(one).approval())),
                 ground(Rule.MINIMUM, voted, one -> isMissed(bars(one).minimum())));
     }
@@ -34,7 +34,7 @@ record Shortfalls(Rules rules, JsonNode result) {
     /** The options with too few votes. Empty if all seats are filled: they were just outvoted. */
     private List<Integer> tooFew() {
         JsonNode election = result.path("election");
-        boolean hasRoom =
+        boolean hasEmptySeats =
                 result.path("tied").isEmpty()
                         && result.path("winners").size() < election.path("seats").asInt();
         Stream<Integer> unapproved =
@@ -45,7 +45,7 @@ record Shortfalls(Rules rules, JsonNode result) {
                                         .asText()
                                         .equals(Trace.Answer.NOT_APPROVED.name()))
                         .map(offer -> offer.path("choice").asInt());
-        return hasRoom ? Ground.numbers(election.path("tooFew")) : unapproved.toList();
+        return hasEmptySeats ? Ground.numbers(election.path("tooFew")) : unapproved.toList();
     }
 
     private Bars bars(int option) {
@@ -76,7 +76,7 @@ record Shortfalls(Rules rules, JsonNode result) {
                 : all;
     }
 
-    private BigInteger refusing() {
+    private BigInteger defaultOptionVotes() {
         DefaultOption none = rules.provisions().defaultOption();
         return none == null ? BigInteger.ZERO : votes(none.among(result.path("scores").size()));
     }

@@ -39,8 +39,8 @@ public final class Flows {
     private final Map<UUID, BigInteger> own;
     private final Map<UUID, List<Delegation>> inForce;
     private final List<Flow> followed = new ArrayList<>();
-    private final Map<UUID, Integer> perOwner = new HashMap<>();
-    private final Map<UUID, Integer> throughOne = new HashMap<>();
+    private final Map<UUID, Integer> flowsPerOwner = new HashMap<>();
+    private final Map<UUID, Integer> flowsPerIntermediary = new HashMap<>();
 
     private Flows(Map<UUID, BigInteger> own, Map<UUID, List<Delegation>> inForce) {
         this.own = own;
@@ -59,7 +59,7 @@ public final class Flows {
         Flows flows = new Flows(own, inForce);
         List<Flow> step = policy.depth() == 0 ? List.of() : flows.direct();
         for (int depth = 1; !step.isEmpty(); depth++) {
-            flows.take(step);
+            flows.addFollowed(step);
             step = depth < policy.depth() ? flows.withinBounds(flows.onward(step)) : List.of();
         }
         return capped(flows.followed, own, policy);
@@ -100,28 +100,28 @@ public final class Flows {
         }
     }
 
-    private void take(List<Flow> step) {
+    private void addFollowed(List<Flow> step) {
         followed.addAll(step);
-        step.forEach(flow -> count(flow, perOwner, throughOne));
+        step.forEach(flow -> count(flow, flowsPerOwner, flowsPerIntermediary));
     }
 
     /** Checks the whole step at once, so that the order of the delegations does not matter. */
     private List<Flow> withinBounds(List<Flow> step) {
-        Map<UUID, Integer> owners = new HashMap<>(perOwner);
-        Map<UUID, Integer> through = new HashMap<>(throughOne);
+        Map<UUID, Integer> owners = new HashMap<>(flowsPerOwner);
+        Map<UUID, Integer> through = new HashMap<>(flowsPerIntermediary);
         step.forEach(flow -> count(flow, owners, through));
         return step.stream()
                 .filter(flow -> owners.getOrDefault(flow.ownerId(), 0) <= MOST_PER_OWNER)
                 .filter(flow ->
                         intermediaries(flow).stream()
                                 .allMatch(
-                                        hand -> through.getOrDefault(hand, 0) <= MOST_THROUGH_ONE))
+                                        delegate -> through.getOrDefault(delegate, 0) <= MOST_THROUGH_ONE))
                 .toList();
     }
 
     private static void count(Flow flow, Map<UUID, Integer> owners, Map<UUID, Integer> through) {
         owners.merge(flow.ownerId(), 1, Integer::sum);
-        intermediaries(flow).forEach(hand -> through.merge(hand, 1, Integer::sum));
+        intermediaries(flow).forEach(delegate -> through.merge(delegate, 1, Integer::sum));
     }
 
     private static List<UUID> intermediaries(Flow flow) {

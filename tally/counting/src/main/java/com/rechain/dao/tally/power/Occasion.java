@@ -45,19 +45,19 @@ public record Occasion(@Nullable UUID proposalId, List<String> labels) {
             }
             List<Delegation> best =
                     winning.computeIfAbsent(delegation.delegatorId(), _ -> new ArrayList<>());
-            int standing = best.isEmpty() ? rank : scopes.indexOf(best.getFirst().scope());
-            if (rank < standing) {
+            int bestRank = best.isEmpty() ? rank : scopes.indexOf(best.getFirst().scope());
+            if (rank < bestRank) {
                 best.clear();
             }
-            if (rank <= standing) {
+            if (rank <= bestRank) {
                 best.add(delegation);
             }
         }
-        winning.values().forEach(Occasion::order);
+        winning.values().forEach(Occasion::sortAndValidate);
         return winning;
     }
 
-    private static void order(List<Delegation> delegations) {
+    private static void sortAndValidate(List<Delegation> delegations) {
         delegations.sort(Comparator.comparing(edge -> edge.delegateId().toString()));
         int sum = delegations.stream().mapToInt(Delegation::basisPoints).sum();
         if (sum > Delegation.WHOLE) {

@@ -24,7 +24,7 @@ public record DelegationRule(long depth, @Nullable Threshold cap) {
         reader.only("depth", "cap", "mostOwners");
         Optional<Long> depth = reader.whole("depth", 0, DEEPEST);
         if (!reader.has("cap")) {
-            return depth.map(hands -> new DelegationRule(hands, null));
+            return depth.map(maxDepth -> new DelegationRule(maxDepth, null));
         }
         Optional<Threshold> cap =
                 reader.object("cap")

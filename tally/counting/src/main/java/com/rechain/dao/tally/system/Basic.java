@@ -103,9 +103,9 @@ public record Basic() implements VotingSystem, SecretSystem {
         Bars bars = Bars.of(rules, measures, eligible);
         boolean tied =
                 measures.inFavour().signum() > 0 && measures.inFavour().equals(measures.against());
-        boolean open = !bars.approved() || rules.edition() == Edition.FIRST;
+        boolean needsDraw = !bars.approved() || rules.edition() == Edition.FIRST;
         Optional<Integer> drawn =
-                tied && bars.isLevel() && open
+                tied && bars.isLevel() && needsDraw
                         ? TieResolution.draw(rules, List.of(FOR, AGAINST))
                         : Optional.empty();
         Verdict verdict = verdict(rules, measures, bars, drawn);
@@ -135,10 +135,10 @@ public record Basic() implements VotingSystem, SecretSystem {
         if (measures.inFavour().signum() > 0 && bars.approved() || drawn.equals(Optional.of(FOR))) {
             return SUCCEEDED;
         }
-        boolean level =
+        boolean isTie =
                 measures.inFavour().equals(measures.against())
                         && measures.inFavour().signum() > 0
                         && bars.isLevel();
-        return level && TieResolution.isLeftAsTie(rules) ? TIED : DEFEATED;
+        return isTie && TieResolution.isLeftAsTie(rules) ? TIED : DEFEATED;
     }
 }

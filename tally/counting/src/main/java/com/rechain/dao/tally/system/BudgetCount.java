@@ -24,7 +24,7 @@ final class BudgetCount {
     private final Count cast;
     private final Eligibility eligible;
     private final List<Trace.Offer> offers = new ArrayList<>();
-    private BigInteger left;
+    private BigInteger remainingBudget;
     private boolean ended;
 
     BudgetCount(Method.Budget method, Rules rules, Count cast, Eligibility eligible) {
@@ -32,7 +32,7 @@ final class BudgetCount {
         this.rules = rules;
         this.cast = cast;
         this.eligible = eligible;
-        left = method.budget();
+        remainingBudget = method.budget();
     }
 
     void spend(List<Rational> support) {
@@ -40,41 +40,41 @@ final class BudgetCount {
         List<Integer> waiting =
                 new ArrayList<>(IntStream.rangeClosed(1, support.size()).boxed().toList());
         while (!waiting.isEmpty()) {
-            Rational most =
+            Rational highestSupport =
                     waiting.stream()
                             .map(option -> support.get(option - 1))
                             .max(Comparator.naturalOrder())
                             .orElseThrow();
-            List<Integer> level =
+            List<Integer> tiedOptions =
                     waiting.stream()
-                            .filter(option -> support.get(option - 1).equals(most))
+                            .filter(option -> support.get(option - 1).equals(highestSupport))
                             .toList();
-            TieBreaker.Pick next = tieBreaker.firstToLeave(level);
+            TieBreaker.Pick next = tieBreaker.firstToLeave(tiedOptions);
             waiting.remove(Integer.valueOf(next.option()));
-            offer(next.option(), most, isContested(level, most) ? next.by().code() : "");
+            offer(next.option(), highestSupport, isContested(tiedOptions, highestSupport) ? next.by().code() : "");
         }
     }
 
     /** Whether the order matters in which tied options are offered the budget. */
-    private boolean isContested(List<Integer> level, Rational support) {
+    private boolean isContested(List<Integer> tiedOptions, Rational support) {
         if (ended || rules.edition() == Edition.FIRST || !isApproved(support)) {
             return false;
         }
         List<BigInteger> costs =
-                level.stream().map(option -> method.costs().get(option - 1)).toList();
+                tiedOptions.stream().map(option -> method.costs().get(option - 1)).toList();
         List<BigInteger> fitting =
-                costs.stream().filter(cost -> cost.compareTo(left) <= 0).toList();
+                costs.stream().filter(cost -> cost.compareTo(remainingBudget) <= 0).toList();
         List<BigInteger> wanted = method.misfit() == Method.Misfit.STOP ? costs : fitting;
         return !fitting.isEmpty()
-                && wanted.stream().reduce(BigInteger.ZERO, BigInteger::add).compareTo(left) > 0;
+                && wanted.stream().reduce(BigInteger.ZERO, BigInteger::add).compareTo(remainingBudget) > 0;
     }
 
     private void offer(int option, Rational support, String tieBreak) {
         BigInteger cost = method.costs().get(option - 1);
         Answer answer = answer(support, cost);
-        offers.add(new Trace.Offer(option, support, cost, left, answer, tieBreak));
+        offers.add(new Trace.Offer(option, support, cost, remainingBudget, answer, tieBreak));
         if (answer == Answer.FUNDED) {
-            left = left.subtract(cost);
+            remainingBudget = remainingBudget.subtract(cost);
         }
         ended |= answer == Answer.TOO_DEAR && method.misfit() == Method.Misfit.STOP;
     }
@@ -86,7 +86,7 @@ final class BudgetCount {
         if (ended) {
             return Answer.AFTER_THE_END;
         }
-        return cost.compareTo(left) > 0 ? Answer.TOO_DEAR : Answer.FUNDED;
+        return cost.compareTo(remainingBudget) > 0 ? Answer.TOO_DEAR : Answer.FUNDED;
     }
 
     private boolean isApproved(Rational support) {

@@ -26,26 +26,26 @@ final class DefaultOptionCheck {
     static SortedMap<Integer, Trace.Drop> dropped(
             PairSums pairs, Rules rules, Eligibility eligible) {
         SortedMap<Integer, Trace.Drop> dropped = new TreeMap<>();
-        DefaultOption none = rules.provisions().defaultOption();
-        if (none == null || !none.isHurdle()) {
+        DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
+        if (noneOfTheOthers == null || !noneOfTheOthers.isHurdle()) {
             return dropped;
         }
-        int standing = none.among(pairs.options());
+        int defaultNumber = noneOfTheOthers.among(pairs.options());
         for (int option = 1; option <= pairs.options(); option++) {
-            BigInteger over = pairs.preferring(option - 1, standing - 1);
-            BigInteger under = pairs.preferring(standing - 1, option - 1);
-            OptionQuorum quorum = none.quorum();
-            if (option != standing && quorum != null && !quorum.isMetBy(over, eligible.weight())) {
+            BigInteger forOption = pairs.preferring(option - 1, defaultNumber - 1);
+            BigInteger forDefault = pairs.preferring(defaultNumber - 1, option - 1);
+            OptionQuorum quorum = noneOfTheOthers.quorum();
+            if (option != defaultNumber && quorum != null && !quorum.isMetBy(forOption, eligible.weight())) {
                 dropped.put(option, Trace.Drop.QUORUM);
-            } else if (option != standing && !defeats(over, under, none.majorityOf(option))) {
+            } else if (option != defaultNumber && !defeats(forOption, forDefault, noneOfTheOthers.majorityOf(option))) {
                 dropped.put(option, Trace.Drop.MAJORITY);
             }
         }
         return dropped;
     }
 
-    private static boolean defeats(BigInteger over, BigInteger under, Ratio majority) {
-        return over.multiply(majority.denominator()).compareTo(under.multiply(majority.numerator()))
+    private static boolean defeats(BigInteger forOption, BigInteger forDefault, Ratio majority) {
+        return forOption.multiply(majority.denominator()).compareTo(forDefault.multiply(majority.numerator()))
                 > 0;
     }
 }

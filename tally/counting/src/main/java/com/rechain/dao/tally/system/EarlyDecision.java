@@ -29,22 +29,22 @@ final class EarlyDecision {
     private EarlyDecision() {}
 
     /** For a vote for or against. */
-    static Optional<EarlyEnd> ofBasic(Rules rules, Measures now, Verdict verdict) {
+    static Optional<EarlyEnd> ofBasic(Rules rules, Measures current, Verdict verdict) {
         EndingRule ending = rules.ending();
         if (ending.superQuorum() != null
                 && verdict == Verdict.SUCCEEDED
-                && Arithmetic.minimum(ending.superQuorum(), now).holds()) {
+                && Arithmetic.minimum(ending.superQuorum(), current).holds()) {
             return Optional.of(EarlyEnd.SUPER_QUORUM);
         }
-        return ending.early() && isSettled(rules, corners(now), verdict)
+        return ending.early() && isSettled(rules, corners(current), verdict)
                 ? Optional.of(EarlyEnd.DECIDED)
                 : Optional.empty();
     }
 
     /** For a vote that passes unless there is an objection. */
-    static Optional<EarlyEnd> ofObjection(Rules rules, Measures now) {
+    static Optional<EarlyEnd> ofObjection(Rules rules, Measures current) {
         List<Arithmetic> objection =
-                corners(now).stream()
+                corners(current).stream()
                         .map(corner -> Arithmetic.quorum(rules.quorum(), corner))
                         .toList();
         boolean settled =
@@ -60,13 +60,13 @@ final class EarlyDecision {
     static Optional<EarlyEnd> ofLeader(
             Rules rules, Count cast, Rational best, Rational second, Eligibility eligible) {
         Rational left = Rational.of(left(cast, eligible));
-        Measures now = Measures.ofLeader(cast, best, eligible);
-        List<Bars> bars = corners(now).stream().map(corner -> Bars.of(rules, corner)).toList();
-        boolean without = bars.stream().noneMatch(bar -> bar.quorum().holds());
+        Measures current = Measures.ofLeader(cast, best, eligible);
+        List<Bars> bars = corners(current).stream().map(corner -> Bars.of(rules, corner)).toList();
+        boolean isQuorumUnreachable = bars.stream().noneMatch(bar -> bar.quorum().holds());
         boolean won =
                 best.compareTo(second.plus(left)) > 0
                         && bars.stream().allMatch(bar -> bar.quorum().holds() && bar.approved());
-        return rules.ending().early() && (without || won)
+        return rules.ending().early() && (isQuorumUnreachable || won)
                 ? Optional.of(EarlyEnd.DECIDED)
                 : Optional.empty();
     }
@@ -74,16 +74,16 @@ final class EarlyDecision {
     private static boolean isSettled(Rules rules, List<Measures> corners, Verdict verdict) {
         List<Bars> bars = corners.stream().map(corner -> Bars.of(rules, corner)).toList();
         boolean rejection = rules.quorum().base() == QuorumBase.AGAINST;
-        Predicate<Bars> open = bar -> bar.quorum().holds() != rejection;
+        Predicate<Bars> passesQuorum = bar -> bar.quorum().holds() != rejection;
         Predicate<Bars> vetoed = Bars::vetoed;
         return switch (verdict) {
             case SURVEY_DONE, TIED -> false;
-            case NO_QUORUM -> bars.stream().noneMatch(open);
-            case VETOED -> bars.stream().allMatch(open.and(vetoed));
-            case SUCCEEDED -> bars.stream().allMatch(open.and(vetoed.negate()).and(Bars::approved));
+            case NO_QUORUM -> bars.stream().noneMatch(passesQuorum);
+            case VETOED -> bars.stream().allMatch(passesQuorum.and(vetoed));
+            case SUCCEEDED -> bars.stream().allMatch(passesQuorum.and(vetoed.negate()).and(Bars::approved));
             case DEFEATED ->
-                    bars.stream().noneMatch(open)
-                            || bars.stream().allMatch(open)
+                    bars.stream().noneMatch(passesQuorum)
+                            || bars.stream().allMatch(passesQuorum)
                                     && bars.stream().noneMatch(vetoed)
                                     && isOutOfReach(rules, bars);
         };
@@ -98,12 +98,12 @@ final class EarlyDecision {
                 || failsEverywhere(bars.stream().map(Bars::minimum).toList(), true);
     }
 
-    private static boolean failsEverywhere(List<Optional<Arithmetic>> bar, boolean atTheBarToo) {
+    private static boolean failsEverywhere(List<Optional<Arithmetic>> bar, boolean tieFails) {
         return bar.stream()
                 .allMatch(corner ->
                         corner.filter(numbers ->
                                         !numbers.holds()
-                                                && (atTheBarToo
+                                                && (tieFails
                                                         || !numbers.left().equals(numbers.right())))
                                 .isPresent());
     }
@@ -112,13 +112,13 @@ final class EarlyDecision {
      * The extreme cases: nothing more is cast, or all remaining weight goes one way, on no
      * additional ballot or on all of them.
      */
-    private static List<Measures> corners(Measures now) {
-        BigInteger left = left(now.cast(), now.eligible());
-        long voters = Math.max(0, now.eligible().voters() - now.cast().ballots());
-        List<Measures> corners = new ArrayList<>(List.of(now));
+    private static List<Measures> corners(Measures current) {
+        BigInteger left = left(current.cast(), current.eligible());
+        long voters = Math.max(0, current.eligible().voters() - current.cast().ballots());
+        List<Measures> corners = new ArrayList<>(List.of(current));
         for (Way way : Way.values()) {
-            corners.add(way.after(now, new Count(left, 0)));
-            corners.add(way.after(now, new Count(left, voters)));
+            corners.add(way.after(current, new Count(left, 0)));
+            corners.add(way.after(current, new Count(left, voters)));
         }
         return corners;
     }
@@ -134,17 +134,17 @@ final class EarlyDecision {
         VETO,
         ABSTAIN;
 
-        Measures after(Measures now, Count more) {
+        Measures after(Measures current, Count more) {
             Rational weight = Rational.of(more.weight());
             Rational none = Rational.ZERO;
             boolean against = this == AGAINST || this == VETO;
             return new Measures(
-                    now.inFavour().plus(this == FOR ? weight : none),
-                    now.against().plus(against ? weight : none),
-                    now.vetoing().plus(this == VETO ? weight : none),
-                    now.abstaining().plus(this == ABSTAIN ? weight : none),
-                    now.cast().plus(more),
-                    now.eligible());
+                    current.inFavour().plus(this == FOR ? weight : none),
+                    current.against().plus(against ? weight : none),
+                    current.vetoing().plus(this == VETO ? weight : none),
+                    current.abstaining().plus(this == ABSTAIN ? weight : none),
+                    current.cast().plus(more),
+                    current.eligible());
         }
     }
 }

@@ -52,7 +52,7 @@ final class RunoffCount {
             SortedMap<Integer, BigInteger> standing = standing();
             List<Integer> leaders = leaders(standing);
             if (!leaders.isEmpty()) {
-                record(standing, List.of(), leaders.size() == 1 ? leaders : List.of(), "");
+                recordRound(standing, List.of(), leaders.size() == 1 ? leaders : List.of(), "");
                 return end(standing, leaders);
             }
             eliminate(standing);
@@ -91,10 +91,10 @@ final class RunoffCount {
 
     private void eliminate(SortedMap<Integer, BigInteger> standing) {
         List<Integer> leaving = rules.leaveFirst().stream().filter(piles::containsKey).toList();
-        boolean asked = !leaving.isEmpty();
-        leaving = asked ? leaving : hopeless(standing);
+        boolean isForcedByRules = !leaving.isEmpty();
+        leaving = isForcedByRules ? leaving : hopeless(standing);
         String tieBreak = "";
-        if (!asked && leaving.size() < 2) {
+        if (!isForcedByRules && leaving.size() < 2) {
             leaving = TieBreaker.lowest(standing);
             if (leaving.size() > 1) {
                 BigInteger least = Objects.requireNonNull(standing.get(leaving.getFirst()));
@@ -103,10 +103,10 @@ final class RunoffCount {
                 tieBreak = pick.by().code();
             }
         }
-        record(standing, leaving, List.of(), tieBreak);
-        List<TransferableBallot> loose = new ArrayList<>();
-        leaving.forEach(option -> loose.addAll(piles.remove(option)));
-        loose.forEach(this::assignBallot);
+        recordRound(standing, leaving, List.of(), tieBreak);
+        List<TransferableBallot> toTransfer = new ArrayList<>();
+        leaving.forEach(option -> toTransfer.addAll(piles.remove(option)));
+        toTransfer.forEach(this::assignBallot);
     }
 
     /**
@@ -158,7 +158,7 @@ final class RunoffCount {
         return standing;
     }
 
-    private void record(
+    private void recordRound(
             SortedMap<Integer, BigInteger> standing,
             List<Integer> eliminated,
             List<Integer> elected,

@@ -46,14 +46,14 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
         if (ranked.size() <= seats) {
             return MultiWinnerDecision.Chosen.of(ranked);
         }
-        BigInteger ofFirstWithout = votes(ranked.get(seats));
+        BigInteger bestLoserVotes = votes(ranked.get(seats));
         List<Integer> elected =
-                ranked.stream().filter(one -> votes(one).compareTo(ofFirstWithout) > 0).toList();
-        List<Integer> level =
-                ranked.stream().filter(one -> votes(one).equals(ofFirstWithout)).toList();
+                ranked.stream().filter(one -> votes(one).compareTo(bestLoserVotes) > 0).toList();
+        List<Integer> tiedCandidates =
+                ranked.stream().filter(one -> votes(one).equals(bestLoserVotes)).toList();
         return elected.size() == seats
                 ? MultiWinnerDecision.Chosen.of(elected)
-                : new MultiWinnerDecision.Chosen(elected, level, seats - elected.size());
+                : new MultiWinnerDecision.Chosen(elected, tiedCandidates, seats - elected.size());
     }
 
     private boolean hasEnough(int candidate) {
@@ -71,10 +71,10 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
     }
 
     private boolean hasSupport(int candidate) {
-        DefaultOption none = rules.provisions().defaultOption();
-        BigInteger refusing =
-                none == null ? BigInteger.ZERO : votes(none.among(sums.options().size()));
-        return votes(candidate).compareTo(refusing) > 0;
+        DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
+        BigInteger defaultOptionVotes =
+                noneOfTheOthers == null ? BigInteger.ZERO : votes(noneOfTheOthers.among(sums.options().size()));
+        return votes(candidate).compareTo(defaultOptionVotes) > 0;
     }
 
     private BigInteger votes(int candidate) {

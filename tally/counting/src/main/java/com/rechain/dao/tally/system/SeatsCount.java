@@ -27,7 +27,7 @@ final class SeatsCount {
     private final SortedMap<Integer, BallotPile> hopeful = new TreeMap<>();
     private final SortedMap<Integer, BallotPile> surpluses = new TreeMap<>();
     private final SortedMap<Integer, Rational> scores = new TreeMap<>();
-    private final SortedMap<Integer, Rational> held = new TreeMap<>();
+    private final SortedMap<Integer, Rational> retainedByElected = new TreeMap<>();
     private final List<Integer> elected = new ArrayList<>();
     private List<Integer> tied = List.of();
     private final List<Trace.Round> rounds = new ArrayList<>();
@@ -92,7 +92,7 @@ final class SeatsCount {
     /** Counts one round, and returns whether it was the last. */
     private boolean round(Rational quota) {
         SortedMap<Integer, Rational> standing = standing();
-        SortedMap<Integer, Rational> shown = new TreeMap<>(held);
+        SortedMap<Integer, Rational> shown = new TreeMap<>(retainedByElected);
         shown.putAll(standing);
         List<Integer> electedNow = descending(standing, quota);
         boolean last = elected.size() + electedNow.size() == rules.seats();
@@ -134,7 +134,7 @@ final class SeatsCount {
         Rational weight = pile.weight();
         elected.add(option);
         scores.put(option, weight);
-        held.put(option, weight);
+        retainedByElected.put(option, weight);
         if (weight.compareTo(quota) > 0) {
             surpluses.put(option, pile);
         }
@@ -143,7 +143,7 @@ final class SeatsCount {
     /**
      * Transfers the greatest surplus. In a tie, it picks the option that would be eliminated last.
      */
-    private void transfer(SortedMap<Integer, Rational> shown, List<Integer> now, Rational quota) {
+    private void transfer(SortedMap<Integer, Rational> shown, List<Integer> electedThisRound, Rational quota) {
         Rational most =
                 surpluses.keySet().stream()
                         .map(scores::get)
@@ -159,10 +159,10 @@ final class SeatsCount {
         recordRound(
                 shown,
                 List.of(),
-                now,
+                electedThisRound,
                 new Trace.Transfer(from.option(), surplus, share),
                 greatest.size() == 1 ? "" : from.by().code());
-        held.put(from.option(), quota);
+        retainedByElected.put(from.option(), quota);
         Objects.requireNonNull(surpluses.remove(from.option()))
                 .forEach((ballot, part) -> assignBallot(ballot, part.times(share)));
     }
@@ -172,20 +172,20 @@ final class SeatsCount {
      * instead. Returns whether the count has ended.
      */
     private boolean eliminate(
-            SortedMap<Integer, Rational> shown, List<Integer> now, Rational quota) {
+            SortedMap<Integer, Rational> shown, List<Integer> electedThisRound, Rational quota) {
         SortedMap<Integer, Rational> standing = standing();
         List<Integer> lowest = TieBreaker.lowest(standing);
         Rational least = Objects.requireNonNull(standing.get(lowest.getFirst()));
         boolean oneTooMany = elected.size() + hopeful.size() == rules.seats() + 1;
         if (oneTooMany && least.signum() > 0 && tieBreaker.inseparable(lowest).size() > 1) {
-            tie(tieBreaker.inseparable(lowest), shown, now, quota);
+            endInTie(tieBreaker.inseparable(lowest), shown, electedThisRound, quota);
             return true;
         }
         TieBreaker.Pick leaving = tieBreaker.eliminated(lowest, least);
         recordRound(
                 shown,
                 List.of(leaving.option()),
-                now,
+                electedThisRound,
                 null,
                 lowest.size() == 1 ? "" : leaving.by().code());
         Objects.requireNonNull(hopeful.remove(leaving.option())).forEach(this::assignBallot);
@@ -193,20 +193,20 @@ final class SeatsCount {
     }
 
     /** Elects all remaining options except the tied ones, for which there is one seat too few. */
-    private void tie(
-            List<Integer> equals,
+    private void endInTie(
+            List<Integer> tiedOptions,
             SortedMap<Integer, Rational> shown,
-            List<Integer> now,
+            List<Integer> electedThisRound,
             Rational quota) {
         SortedMap<Integer, Rational> standing = standing();
-        Rational weight = Objects.requireNonNull(standing.get(equals.getFirst()));
-        equals.forEach(standing::remove);
+        Rational weight = Objects.requireNonNull(standing.get(tiedOptions.getFirst()));
+        tiedOptions.forEach(standing::remove);
         List<Integer> safe = descending(standing, null);
         safe.forEach(option -> elect(option, quota));
-        tied = tieBreaker.sharing(equals, weight);
+        tied = tieBreaker.sharing(tiedOptions, weight);
         tied.forEach(option -> scores.put(option, weight));
         recordRound(
-                shown, List.of(), Stream.concat(now.stream(), safe.stream()).toList(), null, "");
+                shown, List.of(), Stream.concat(electedThisRound.stream(), safe.stream()).toList(), null, "");
     }
 
     private void assignBallot(TransferableBallot ballot, Rational part) {
@@ -227,7 +227,7 @@ final class SeatsCount {
     private void recordRound(
             SortedMap<Integer, Rational> shown,
             List<Integer> eliminated,
-            List<Integer> now,
+            List<Integer> electedThisRound,
             Trace.@Nullable Transfer transfer,
             String tieBreak) {
         List<Trace.Standing> each =
@@ -236,7 +236,7 @@ final class SeatsCount {
                         .toList();
         Trace.Round round =
                 new Trace.Round(
-                        each, sum(shown), inactive.shown(), eliminated, now, transfer, tieBreak);
+                        each, sum(shown), inactive.shown(), eliminated, electedThisRound, transfer, tieBreak);
         rounds.add(round);
         tieBreaker.remember(round);
     }

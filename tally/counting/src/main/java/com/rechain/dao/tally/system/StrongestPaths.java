@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 final class StrongestPaths {
 
     private final Victory[][] strongest;
-    private final IntPredicate in;
+    private final IntPredicate takesPart;
 
-    private StrongestPaths(Victory[][] strongest, IntPredicate in) {
+    private StrongestPaths(Victory[][] strongest, IntPredicate takesPart) {
         this.strongest = strongest;
-        this.in = in;
+        this.takesPart = takesPart;
     }
 
     /**
@@ -108,7 +108,7 @@ final class StrongestPaths {
     /** The options that no other beats, counted from 1. */
     List<Integer> unbeaten() {
         return IntStream.range(0, strongest.length)
-                .filter(in)
+                .filter(takesPart)
                 .filter(this::isUnbeaten)
                 .mapToObj(one -> one + 1)
                 .toList();

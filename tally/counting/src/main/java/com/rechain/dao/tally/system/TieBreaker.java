@@ -76,28 +76,28 @@ final class TieBreaker {
     /**
      * The option that leaves first.
      *
-     * @param level the tied options, at least one, in the order of the proposal
+     * @param tiedOptions the tied options, at least one, in the order of the proposal
      */
-    Pick firstToLeave(List<Integer> level) {
+    Pick firstToLeave(List<Integer> tiedOptions) {
         return switch (rules.tieBreak()) {
-            case LISTED -> new Pick(level.getFirst(), TieBreak.LISTED);
-            case REVERSED -> new Pick(level.getLast(), TieBreak.REVERSED);
+            case LISTED -> new Pick(tiedOptions.getFirst(), TieBreak.LISTED);
+            case REVERSED -> new Pick(tiedOptions.getLast(), TieBreak.REVERSED);
             case SEEDED ->
                     new Pick(
-                            Seeds.draw(Objects.requireNonNull(rules.seed()), level),
+                            Seeds.draw(Objects.requireNonNull(rules.seed()), tiedOptions),
                             TieBreak.SEEDED);
             case EARLIER_ROUNDS -> {
-                List<Integer> least = leastBefore(level);
-                boolean told = least.size() == 1 || edition == Edition.FIRST;
-                yield new Pick(least.getFirst(), told ? TieBreak.EARLIER_ROUNDS : TieBreak.LISTED);
+                List<Integer> least = leastBefore(tiedOptions);
+                boolean reportsEarlierRounds = least.size() == 1 || edition == Edition.FIRST;
+                yield new Pick(least.getFirst(), reportsEarlierRounds ? TieBreak.EARLIER_ROUNDS : TieBreak.LISTED);
             }
         };
     }
 
     /** Picks the option to eliminate among those tied at {@code weight}, and remembers the tie. */
-    Pick eliminated(List<Integer> level, Rational weight) {
-        Pick pick = firstToLeave(level);
-        List<Integer> equals = inseparable(level);
+    Pick eliminated(List<Integer> tiedOptions, Rational weight) {
+        Pick pick = firstToLeave(tiedOptions);
+        List<Integer> equals = inseparable(tiedOptions);
         if (equals.size() > 1) {
             dropped.add(new DroppedByList(pick.option(), weight, equals));
         }
@@ -105,8 +105,8 @@ final class TieBreaker {
     }
 
     /** The option that would be eliminated last. Use it where being picked is an advantage. */
-    Pick lastToLeave(List<Integer> level) {
-        List<Integer> left = new ArrayList<>(level);
+    Pick lastToLeave(List<Integer> tiedOptions) {
+        List<Integer> left = new ArrayList<>(tiedOptions);
         TieBreak by = rules.tieBreak();
         while (left.size() > 1) {
             Pick pick = firstToLeave(left);
@@ -120,24 +120,24 @@ final class TieBreaker {
      * The tied options that would leave first and that only the list order separates. It is a
      * single option if the rules can break the tie.
      */
-    List<Integer> inseparable(List<Integer> level) {
+    List<Integer> inseparable(List<Integer> tiedOptions) {
         return rules.tieBreak() == TieBreak.EARLIER_ROUNDS && edition != Edition.FIRST
-                ? leastBefore(level)
-                : List.of(firstToLeave(level).option());
+                ? leastBefore(tiedOptions)
+                : List.of(firstToLeave(tiedOptions).option());
     }
 
     /** The tied options that had the least weight in the latest round in which they differed. */
-    private List<Integer> leastBefore(List<Integer> level) {
-        int least = level.stream().mapToInt(this::place).min().orElseThrow();
-        return level.stream().filter(option -> place(option) == least).toList();
+    private List<Integer> leastBefore(List<Integer> tiedOptions) {
+        int least = tiedOptions.stream().mapToInt(this::place).min().orElseThrow();
+        return tiedOptions.stream().filter(option -> place(option) == least).toList();
     }
 
     /**
      * All options in a final tie: those tied at {@code weight}, and those that had the same weight
      * and left earlier only because of their place in the list.
      */
-    List<Integer> sharing(List<Integer> level, Rational weight) {
-        SortedSet<Integer> sharing = new TreeSet<>(level);
+    List<Integer> sharing(List<Integer> tiedOptions, Rational weight) {
+        SortedSet<Integer> sharing = new TreeSet<>(tiedOptions);
         for (DroppedByList one : dropped.reversed()) {
             if (one.weight().equals(weight) && one.equals().stream().anyMatch(sharing::contains)) {
                 sharing.add(one.option());

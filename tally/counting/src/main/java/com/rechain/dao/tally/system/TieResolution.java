@@ -16,22 +16,22 @@ final class TieResolution {
     private TieResolution() {}
 
     /** Draws one of the tied options; empty if there is no tie, or the rules do not draw lots. */
-    static Optional<Integer> draw(Rules rules, List<Integer> level) {
+    static Optional<Integer> draw(Rules rules, List<Integer> tiedOptions) {
         return switch (rules.ties()) {
             case DEFEAT, STATUS_QUO, RUNOFF -> Optional.empty();
             case SEEDED_DRAW ->
-                    level.size() < 2
+                    tiedOptions.size() < 2
                             ? Optional.empty()
                             : Optional.of(
                                     Seeds.draw(
                                             Objects.requireNonNull(rules.provisions().tieSeed()),
-                                            level));
+                                            tiedOptions));
         };
     }
 
     /** Draws tied options for {@code places} seats; empty if the rules do not draw lots. */
-    static List<Integer> draw(Rules rules, List<Integer> level, int places) {
-        List<Integer> left = new ArrayList<>(level);
+    static List<Integer> draw(Rules rules, List<Integer> tiedOptions, int places) {
+        List<Integer> left = new ArrayList<>(tiedOptions);
         List<Integer> drawn = new ArrayList<>();
         while (drawn.size() < places && draw(rules, left).isPresent()) {
             int next = draw(rules, left).orElseThrow();

@@ -28,8 +28,8 @@ final class TransferableBallot {
     private final List<SortedSet<Integer>> ranks;
     private final BigInteger weight;
     private final Set<Integer> passed = new TreeSet<>();
-    private int next;
-    private int empty;
+    private int nextRank;
+    private int emptyRanksInARow;
     private int option;
 
     TransferableBallot(Choice.Ranking ranking, BigInteger weight) {
@@ -48,17 +48,17 @@ final class TransferableBallot {
 
     /** Moves to the next ranked option in {@code continuing}, or returns why there is none. */
     Place advance(Set<Integer> continuing, Method.Marks rules) {
-        while (next < ranks.size()) {
-            SortedSet<Integer> rank = ranks.get(next++);
+        while (nextRank < ranks.size()) {
+            SortedSet<Integer> rank = ranks.get(nextRank++);
             if (rank.isEmpty()) {
-                empty++;
+                emptyRanksInARow++;
                 continue;
             }
             Place stop = stopAt(rank, rules);
             if (stop != null) {
                 return stop;
             }
-            empty = 0;
+            emptyRanksInARow = 0;
             passed.addAll(rank);
             if (rank.size() == 1 && continuing.contains(rank.first())) {
                 option = rank.first();
@@ -69,7 +69,7 @@ final class TransferableBallot {
     }
 
     private @Nullable Place stopAt(SortedSet<Integer> rank, Method.Marks rules) {
-        if (empty > rules.skippedRanks()) {
+        if (emptyRanksInARow > rules.skippedRanks()) {
             return Place.SKIPPED;
         }
         if (rules.duplicate() == Handling.EXHAUST && rank.stream().anyMatch(passed::contains)) {

@@ -29,7 +29,7 @@ final class BltFile {
     private int candidates;
 
     /** Whether ballots follow each other without line breaks, beginning in the first line. */
-    private boolean isFlowing;
+    private boolean hasBallotsOnOneLine;
 
     BltFile(LineReader lines, Options options) throws BadFileException {
         this.lines = lines;
@@ -40,7 +40,7 @@ final class BltFile {
     Election read(BallotSink sink) throws IOException, BadFileException {
         candidates = number(next(), 2, 9_999, "The number of candidates");
         int seats = number(inLine(), 1, candidates - 1, "The number of seats");
-        isFlowing = line.contains("0");
+        hasBallotsOnOneLine = line.contains("0");
         String token = next();
         while (token.startsWith("-")) {
             withdrawn.add(number(token.substring(1), 1, candidates, "A withdrawn candidate"));
@@ -74,7 +74,7 @@ final class BltFile {
         for (String token = rankToken(); !token.equals("0"); token = rankToken()) {
             ranks.add(token.equals("-") ? List.of() : rank(token));
         }
-        if (!isFlowing) {
+        if (!hasBallotsOnOneLine) {
             if (!line.stream().allMatch("0"::equals)) {
                 throw lines.fault(
                         "The ballot goes on after its 0. Write one ballot in each line, and - for a skipped rank.");
@@ -85,7 +85,7 @@ final class BltFile {
     }
 
     private String rankToken() throws IOException, BadFileException {
-        if (line.isEmpty() && !isFlowing) {
+        if (line.isEmpty() && !hasBallotsOnOneLine) {
             throw lines.fault("The ballot does not end with 0.");
         }
         return next();
@@ -115,7 +115,7 @@ final class BltFile {
         }
         List<String> single = rest.stream().flatMap(List::stream).toList();
         boolean areQuoted = single.stream().allMatch(BltTokens::isQuoted);
-        return rest.size() < candidates && (areQuoted || isFlowing)
+        return rest.size() < candidates && (areQuoted || hasBallotsOnOneLine)
                         || single.size() == candidates + 1 && areQuoted
                 ? labels(single.stream().map(BltTokens::unquoted).toList())
                 : labels(rest.stream().map(BltFile::joined).toList());

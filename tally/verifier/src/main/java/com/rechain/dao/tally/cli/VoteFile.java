@@ -25,7 +25,7 @@ final class VoteFile {
     private @Nullable Eligibility eligible;
     private @Nullable BallotCounter counter;
     private @Nullable Sums urn;
-    private boolean ballotsPassed;
+    private boolean hasSkippedBallots;
 
     private VoteFile() {}
 
@@ -42,7 +42,7 @@ final class VoteFile {
     static CountResult count(Source source) throws BadFileException, IOException {
         VoteFile file = new VoteFile();
         file.read(source);
-        if (file.counter == null && file.ballotsPassed && file.hasTerms()) {
+        if (file.counter == null && file.hasSkippedBallots && file.hasTerms()) {
             file.read(source);
         }
         return file.counted();
@@ -92,7 +92,7 @@ final class VoteFile {
         if (choices == null || rules == null || eligible == null) {
             // The ballots come before the rules, so count them on a second pass over the file.
             json.skipChildren();
-            ballotsPassed = true;
+            hasSkippedBallots = true;
             return;
         }
         counter = new BallotCounter(rules, eligible, options(choices, rules), "ballots[%d]");
@@ -106,7 +106,7 @@ final class VoteFile {
     }
 
     private CountResult counted() throws BadFileException {
-        if (counter == null && !ballotsPassed) {
+        if (counter == null && !hasSkippedBallots) {
             throw missing("ballots");
         }
         if (choices == null) {

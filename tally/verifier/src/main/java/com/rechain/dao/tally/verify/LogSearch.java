@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * as a dropped ballot or a second result.
  */
 final class LogSearch {
-    private static final int STORED_LENGTH = 2 + LogEntry.LENGTH;
-    private static final int PROGRESS_EVERY = 400;
+    private static final int STORED_ENTRY_BYTES = 2 + LogEntry.LENGTH;
+    private static final int PROGRESS_EVERY_TILES = 400;
 
     private final PlatformClient platform;
     private final Findings findings;
@@ -92,7 +92,7 @@ final class LogSearch {
                 compare(tree, archived, "the archive's");
                 compare(tree, live, "the newest");
             }
-            if (index % PROGRESS_EVERY == PROGRESS_EVERY - 1) {
+            if (index % PROGRESS_EVERY_TILES == PROGRESS_EVERY_TILES - 1) {
                 findings.progress("  %,d of %,d entries", tree.size(), size);
             }
         }
@@ -133,13 +133,13 @@ final class LogSearch {
 
     private List<byte[]> read(Tile tile) throws CannotVerifyException, InterruptedException {
         byte[] bytes = platform.readLog("tile/" + tile.path());
-        if (bytes.length != tile.width() * STORED_LENGTH) {
+        if (bytes.length != tile.width() * STORED_ENTRY_BYTES) {
             throw new CannotVerifyException(
                     "The tile " + tile.path() + " does not have " + tile.width() + " entries.");
         }
         return IntStream.range(0, tile.width())
                 .mapToObj(n ->
-                        Arrays.copyOfRange(bytes, n * STORED_LENGTH + 2, (n + 1) * STORED_LENGTH))
+                        Arrays.copyOfRange(bytes, n * STORED_ENTRY_BYTES + 2, (n + 1) * STORED_ENTRY_BYTES))
                 .toList();
     }
 }

@@ -21,7 +21,7 @@ import java.util.UUID;
  * been decrypted with other totals before.
  */
 final class OpenCommand {
-    private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** Trustees have 14 days to decrypt a result; one more day allows for a wrong clock. */
     private static final Duration OPEN_WITHIN = Duration.ofDays(15);
@@ -32,16 +32,16 @@ final class OpenCommand {
     private final VerifyOptions options;
     private final PlatformClient platform;
     private final UUID proposalId;
-    private final String token;
+    private final String accessToken;
     private final SecretMain.Device device;
     private final Findings findings;
 
-    OpenCommand(VerifyOptions options, String token, SecretMain.Device device, Findings findings)
+    OpenCommand(VerifyOptions options, String accessToken, SecretMain.Device device, Findings findings)
             throws CannotVerifyException {
         this.options = options;
         platform = PlatformClient.of(options.source());
         proposalId = PlatformClient.proposalIn(options.source());
-        this.token = token;
+        this.accessToken = accessToken;
         this.device = device;
         this.findings = findings;
     }
@@ -52,10 +52,10 @@ final class OpenCommand {
     String run(RecoverySheet sheet, Optional<String> expected)
             throws CannotVerifyException, IOException, InterruptedException {
         String encrypted =
-                platform.call(proposalId, "/secret/share", token, null).path("share").asText();
+                platform.call(proposalId, "/secret/share", accessToken, null).path("share").asText();
         BigInteger share = sheet.seed().open(encrypted);
         Verification.Sealed sealed =
-                VerifyMain.verify(options, PlatformClient.ENCRYPTED_ARCHIVE, token, findings)
+                VerifyMain.verify(options, PlatformClient.ENCRYPTED_ARCHIVE, accessToken, findings)
                         .sealed()
                         .filter(_ -> findings.discrepancies() == 0)
                         .orElseThrow(() -> refusal("the checks have failed"));
@@ -104,7 +104,7 @@ final class OpenCommand {
         platform.call(
                 proposalId,
                 "/secret/decryption",
-                token,
+                accessToken,
                 Messages.object()
                         .put(
                                 "decryption",
@@ -115,7 +115,7 @@ final class OpenCommand {
     private void checkTime(Instant end, Duration within) throws CannotVerifyException {
         Instant now = device.clock().instant();
         require(
-                !now.plus(CLOCK_ERROR).isBefore(end),
+                !now.plus(MAX_CLOCK_SKEW).isBefore(end),
                 "by the clock of this computer the vote runs until " + end);
         require(now.isBefore(end.plus(within)), "the vote ended more than 14 days ago");
         findings.note("The vote ended at %s.", end);

@@ -34,13 +34,13 @@ final class PlatformClient {
                     "/(?:m|meetings)/(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12})");
     private static final Pattern AUDIT_LINK = Pattern.compile("/auditor#([\\w-]+)$");
     private static final String AUDIT = "/api/v1/auditor-link";
-    private static final int MAX_AUDIT = 16 << 20;
+    private static final int MAX_AUDIT_BYTES = 16 << 20;
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_ATTEMPTS = 10;
     private static final int PROOF_ATTEMPTS = 5;
     private static final int MAX_WAIT_SECONDS = 60;
-    private static final int MAX_SMALL_BODY = 1 << 16;
-    private static final int MAX_JSON = 1 << 20;
+    private static final int MAX_SMALL_BODY_BYTES = 1 << 16;
+    private static final int MAX_JSON_BYTES = 1 << 20;
 
     static final String ARCHIVE = "archive";
     static final String ENCRYPTED_ARCHIVE = "encrypted-archive";
@@ -55,34 +55,34 @@ final class PlatformClient {
         this.auditLink = auditLink;
     }
 
-    static boolean isAddress(String text) {
+    static boolean isUrl(String text) {
         return SITE.matcher(text).lookingAt();
     }
 
     /** A client for the platform that hosts this URL. */
-    static PlatformClient of(String address) throws CannotVerifyException {
-        Matcher site = SITE.matcher(address);
+    static PlatformClient of(String url) throws CannotVerifyException {
+        Matcher site = SITE.matcher(url);
         if (!site.lookingAt()) {
             throw new CannotVerifyException(
-                    address + " is no address. It must begin with https://.");
+                    url + " is no address. It must begin with https://.");
         }
-        Matcher link = AUDIT_LINK.matcher(address);
+        Matcher link = AUDIT_LINK.matcher(url);
         return new PlatformClient(site.group(), link.find() ? link.group(1) : null);
     }
 
     /** The proposal id in the URL of its page or of its API resource. */
-    static UUID proposalIn(String address) throws CannotVerifyException {
-        Matcher id = ID.matcher(address);
+    static UUID proposalIn(String url) throws CannotVerifyException {
+        Matcher id = ID.matcher(url);
         if (!id.find()) {
             throw new CannotVerifyException(
-                    address
+                    url
                             + " is not the address of a proposal, such as https://vote.example.org/p/<id>.");
         }
         return UUID.fromString(id.group(1));
     }
 
-    static boolean isOfMeeting(String address) {
-        return MEETING_ID.matcher(address).find();
+    static boolean isOfMeeting(String url) {
+        return MEETING_ID.matcher(url).find();
     }
 
     /**
@@ -90,11 +90,11 @@ final class PlatformClient {
      * @param since the size of an earlier checkpoint, or 0
      */
     UUID downloadArchive(
-            String address, String export, long since, @Nullable String token, Path file)
+            String url, String export, long since, @Nullable String token, Path file)
             throws CannotVerifyException, InterruptedException {
-        Matcher meeting = MEETING_ID.matcher(address);
+        Matcher meeting = MEETING_ID.matcher(url);
         boolean isMeeting = meeting.find();
-        UUID id = isMeeting ? UUID.fromString(meeting.group(1)) : proposalIn(address);
+        UUID id = isMeeting ? UUID.fromString(meeting.group(1)) : proposalIn(url);
         String ofMeeting =
                 auditLink == null
                         ? "/api/v1/meetings/" + id + "/floor/"
@@ -129,7 +129,7 @@ final class PlatformClient {
             return JsonNodeFactory.instance.objectNode();
         }
         try (InputStream body = open(AUDIT + below, null, null)) {
-            if (StrictJson.parse(body.readNBytes(MAX_AUDIT))
+            if (StrictJson.parse(body.readNBytes(MAX_AUDIT_BYTES))
                     instanceof Parsed.Accepted<JsonNode>(JsonNode json)) {
                 return json;
             }
@@ -142,7 +142,7 @@ final class PlatformClient {
     /** Downloads a file below {@code /log/}, such as the checkpoint or a tile. */
     byte[] readLog(String name) throws CannotVerifyException, InterruptedException {
         try (InputStream body = open("/log/" + name, null, null)) {
-            return body.readNBytes(MAX_SMALL_BODY);
+            return body.readNBytes(MAX_SMALL_BODY_BYTES);
         } catch (IOException e) {
             throw failed("/log/" + name, e);
         }
@@ -153,7 +153,7 @@ final class PlatformClient {
             throws CannotVerifyException, InterruptedException {
         String path = "/api/v1/proposals/" + proposalId + below;
         try (InputStream body = open(path, token, sent)) {
-            return StrictJson.parse(body.readNBytes(MAX_JSON))
+            return StrictJson.parse(body.readNBytes(MAX_JSON_BYTES))
                             instanceof Parsed.Accepted<JsonNode>(JsonNode json)
                     ? json
                     : JsonNodeFactory.instance.objectNode();
@@ -175,13 +175,13 @@ final class PlatformClient {
             }
             String detail = detail(request);
             // A log entry's proof appears about a second after it was stored, so retry a 404.
-            boolean mayCome =
+            boolean isRetryable =
                     status == 429
                             || status == 503
                             || (status == 404
                                     && path.startsWith("/log/proof/")
                                     && attempt < PROOF_ATTEMPTS);
-            if (!mayCome || attempt == MAX_ATTEMPTS) {
+            if (!isRetryable || attempt == MAX_ATTEMPTS) {
                 boolean mayBePrivate =
                         status == 404
                                 && token == null
@@ -226,7 +226,7 @@ final class PlatformClient {
 
     private static String detail(HttpURLConnection request) throws IOException {
         try (InputStream body = request.getErrorStream()) {
-            String text = body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY), UTF_8);
+            String text = body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY_BYTES), UTF_8);
             return StrictJson.parse(text) instanceof Parsed.Accepted<JsonNode>(JsonNode problem)
                     ? problem.path("detail").asText().replaceAll("\\p{Cc}", "?")
                     : "";

@@ -66,7 +66,7 @@ record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
 
     private Map<String, String> names(UUID voteId) throws RegisterException, InterruptedException {
         Map<String, String> names = new HashMap<>();
-        if (!PlatformClient.isAddress(source)) {
+        if (!PlatformClient.isUrl(source)) {
             return names;
         }
         try {

@@ -81,7 +81,7 @@ public final class VerifyMain {
         String source = options.source();
         String log = options.log();
         PlatformClient searched = log == null ? null : PlatformClient.of(log);
-        if (!PlatformClient.isAddress(source)) {
+        if (!PlatformClient.isUrl(source)) {
             return verify(Path.of(source), options, null, searched, findings);
         }
         PlatformClient platform = PlatformClient.of(source);

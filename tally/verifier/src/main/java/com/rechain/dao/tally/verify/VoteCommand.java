@@ -82,17 +82,17 @@ final class VoteCommand {
                 choice(
                         vote,
                         typed.equals("-") ? new String(System.in.readAllBytes(), UTF_8) : typed);
-        JsonNode handed = platform.call(proposalId, "/ballot/credential", token, null);
-        Election election = Election.parse(handed.path("election").asText());
+        JsonNode issued = platform.call(proposalId, "/ballot/credential", token, null);
+        Election election = Election.parse(issued.path("election").asText());
         BrokenException.unless(
                 vote.isHeldAs(election), "The platform has sent the election of another vote.");
-        checkKey(election, handed.path("trustees").asText(), handed.path("setup").asText());
-        checkWording(proposal, rules, handed.path("published").asText());
+        checkKey(election, issued.path("trustees").asText(), issued.path("setup").asText());
+        checkWording(proposal, rules, issued.path("published").asText());
         checkSides(rules, Fields.texts(proposal, "choices"));
         String ballot =
                 EncryptedBallot.encrypt(
                         election,
-                        new Credential(handed.path("credential").asText()),
+                        new Credential(issued.path("credential").asText()),
                         vote.ticks(choice));
         JsonNode receipt =
                 platform.call(

@@ -57,7 +57,7 @@ public class Listings {
     }
 
     /** The newest listing for decisions, from the primary. */
-    public Optional<Listing> current(TokenRule rule) {
+    public Optional<Listing> newestFromPrimary(TokenRule rule) {
         return primary.call(c -> newest(c, rule));
     }
 
@@ -114,7 +114,7 @@ public class Listings {
     }
 
     /** Whether the rule lists more holders than a vote can have. */
-    public boolean isTooLong(Listing listing) {
+    public boolean hasTooManyHolders(Listing listing) {
         return listing.holders() > TokenRule.MOST_HOLDERS
                 && totals(listing).holders() > TokenRule.MOST_HOLDERS;
     }

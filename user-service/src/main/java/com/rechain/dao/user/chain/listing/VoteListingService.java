@@ -75,11 +75,11 @@ class VoteListingService {
             return new EntriesOutcome.Waiting(WaitingFor.NODES);
         }
         Listing listing = Listing.of(reading, rule);
-        if (listings.isTooLong(listing)) {
+        if (listings.hasTooManyHolders(listing)) {
             return new EntriesOutcome.TooMany();
         }
         Instant keepUntil = Collections.max(List.of(minExpiry, endsAt.plus(KEPT_AFTER_VOTE)));
-        if (!primary.call(c -> ReadingRows.keep(c, reading.id(), keepUntil))) {
+        if (!primary.call(c -> ReadingRows.extendExpiry(c, reading.id(), keepUntil))) {
             return new EntriesOutcome.Waiting(WaitingFor.HOLDERS);
         }
         List<Holding> page = primary.call(c -> HoldingRows.page(c, reading.id(), after, limit));
@@ -109,7 +109,7 @@ class VoteListingService {
                     ReadingRows.addForVote(
                             c, tokenId, readAt(rule, startsAt), clock.instant(), expiresAt));
         } else {
-            primary.call(c -> ReadingRows.keep(c, pending.id(), expiresAt));
+            primary.call(c -> ReadingRows.extendExpiry(c, pending.id(), expiresAt));
         }
         scheduler.wake(Reading.Kind.VOTE);
         return pending == null ? WaitingFor.FINALITY : pending.waitingFor();

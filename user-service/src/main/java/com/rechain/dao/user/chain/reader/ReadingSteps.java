@@ -89,21 +89,21 @@ final class ReadingSteps {
     }
 
     StepOutcome next() {
-        Progress at = progress;
-        if (at == null || isStuck(at) || (failures > 0 && isReplaced(at.block()))) {
+        Progress current = progress;
+        if (current == null || isStuck(current) || (failures > 0 && isReplaced(current.block()))) {
             return begin();
         }
-        return at.scannedBlock() < at.block().number() ? scan(at) : readBalances(at);
+        return current.scannedBlock() < current.block().number() ? scan(current) : readBalances(current);
     }
 
     /**
      * Whether a daily reading should restart at a newer block. After a long scan, nodes may have
      * dropped the state of the old one.
      */
-    private boolean isStuck(Progress at) {
+    private boolean isStuck(Progress current) {
         return reading.readAt() == null
                 && failures >= FAILURES_PER_BLOCK
-                && at.scannedBlock() >= at.block().number();
+                && current.scannedBlock() >= current.block().number();
     }
 
     /** Detects a replaced block: a node on a wrong fork may have reported it as final. */
@@ -121,14 +121,14 @@ final class ReadingSteps {
             return new StepOutcome.NotFinal();
         }
         supply = contract.totalSupply(block);
-        boolean isEmpty = supply.signum() == 0;
+        boolean hasNoSupply = supply.signum() == 0;
         // A daily reading waits until a new token's supply has reached a final block.
         if (readAt == null
                 && block.number() < token.seenBlock()
-                && (isEmpty || reading.waitingFor() == WaitingFor.FINALITY)) {
+                && (hasNoSupply || reading.waitingFor() == WaitingFor.FINALITY)) {
             return new StepOutcome.NotFinal();
         }
-        if (isEmpty && (readAt == null || deployment == null)) {
+        if (hasNoSupply && (readAt == null || deployment == null)) {
             return new StepOutcome.Unfit(TokenProblem.NO_SUPPLY);
         }
         if (deployment == null) {
@@ -151,19 +151,19 @@ final class ReadingSteps {
         }
     }
 
-    private StepOutcome scan(Progress at) {
+    private StepOutcome scan(Progress current) {
         HolderScanner.Step step =
-                scanners.apply(Math.min(at.rescans(), Progress.MAX_RESCANS))
-                        .next(at.scannedBlock() + 1, at.block().number());
+                scanners.apply(Math.min(current.rescans(), Progress.MAX_RESCANS))
+                        .next(current.scannedBlock() + 1, current.block().number());
         primary.call(c -> AddressRows.add(c, token, step.addresses()));
         return save(
-                Progress.begin(at.block(), step.lastBlock(), at.rescans()),
+                Progress.begin(current.block(), step.lastBlock(), current.rescans()),
                 c -> TokenRows.markScanned(c, token.id(), step.lastBlock()));
     }
 
-    private StepOutcome readBalances(Progress at) {
+    private StepOutcome readBalances(Progress current) {
         if (supply == null) {
-            supply = contract.totalSupply(at.block());
+            supply = contract.totalSupply(current.block());
         }
         BigInteger total = supply;
         Optional<TokenProblem> tooLarge = TokenProblem.tooLarge(total, token.facts().decimals());
@@ -173,17 +173,17 @@ final class ReadingSteps {
         // After a failure, make one call at a time: the provider may be rate-limiting.
         int size = Erc20.HOLDERS_PER_CALL * (reading.failures() == 0 ? PARALLEL_CALLS : 1);
         List<Address> page =
-                at.block().number() < firstBlock()
+                current.block().number() < firstBlock()
                         ? List.of()
-                        : primary.call(c -> AddressRows.page(c, token.id(), at.readUntil(), size));
+                        : primary.call(c -> AddressRows.page(c, token.id(), current.readUntil(), size));
         if (page.isEmpty()) {
-            return at.sum().equals(total)
-                    ? new StepOutcome.Complete(at)
-                    : rescan(at, at.sum(), total);
+            return current.sum().equals(total)
+                    ? new StepOutcome.Complete(current)
+                    : rescan(current, current.sum(), total);
         }
         List<Holding> holdings;
         try {
-            holdings = holdings(at.block(), page);
+            holdings = holdings(current.block(), page);
         } catch (TokenException e) {
             if (!hasLostDelegates()) {
                 throw e;
@@ -191,15 +191,15 @@ final class ReadingSteps {
             primary.call(c -> TokenRows.markWithoutDelegates(c, token.id()));
             return new StepOutcome.DelegatesLost(e.getMessage());
         }
-        BigInteger sum = holdings.stream().map(Holding::balance).reduce(at.sum(), BigInteger::add);
+        BigInteger sum = holdings.stream().map(Holding::balance).reduce(current.sum(), BigInteger::add);
         if (sum.compareTo(total) > 0) {
-            return rescan(at, sum, total);
+            return rescan(current, sum, total);
         }
         UUID last = WalletId.of(token.chainId(), page.getLast());
         return save(
-                at.afterPage(last, holdings.size(), sum),
+                current.afterPage(last, holdings.size(), sum),
                 c -> {
-                    HoldingRows.clear(c, reading.id(), at.readUntil(), last);
+                    HoldingRows.clear(c, reading.id(), current.readUntil(), last);
                     return HoldingRows.add(c, reading.id(), token.chainId(), holdings);
                 });
     }
@@ -228,10 +228,10 @@ final class ReadingSteps {
      * Restarts the log scan after a wrong sum. A missing holder must have received tokens since the
      * last reading that added up, so the scan goes back only that far.
      */
-    private StepOutcome rescan(Progress at, BigInteger sum, BigInteger total) {
+    private StepOutcome rescan(Progress current, BigInteger sum, BigInteger total) {
         nodes.preferNext();
         supply = null;
-        long block = at.block().number();
+        long block = current.block().number();
         boolean lacksHolders = sum.compareTo(total) < 0;
         long lastVerifiedBlock =
                 lacksHolders
@@ -240,14 +240,14 @@ final class ReadingSteps {
                                 .orElse(-1L)
                         : block;
         if (lastVerifiedBlock < 0) {
-            findAndStoreDeployment(at.block());
+            findAndStoreDeployment(current.block());
         }
         StepOutcome saved =
                 save(
                         Progress.begin(
-                                at.block(),
+                                current.block(),
                                 Math.max(lastVerifiedBlock, firstBlock() - 1),
-                                at.rescans() + 1),
+                                current.rescans() + 1),
                         _ -> 0);
         String detail =
                 "At block %d the balances add up to %s%s, but the supply is %s. The token changes balances without Transfer logs, or the nodes leave logs out, as many nodes of Polygon do for deposits from its bridge."
@@ -256,7 +256,7 @@ final class ReadingSteps {
         return saved instanceof StepOutcome.LeaseLost
                 ? saved
                 : new StepOutcome.Mismatch(
-                        at.rescans() + 1, new TokenProblem("does-not-add-up", detail));
+                        current.rescans() + 1, new TokenProblem("does-not-add-up", detail));
     }
 
     private String amount(BigInteger balance) {

@@ -41,16 +41,16 @@ class ReadingWorker {
     private static final Duration TURN = Duration.ofSeconds(5);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration DAY = Duration.ofDays(1);
-    private static final ExponentialBackoff AFTER_FAILURE =
+    private static final ExponentialBackoff FAILURE_BACKOFF =
             new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-    private static final ExponentialBackoff AFTER_MISMATCH =
+    private static final ExponentialBackoff MISMATCH_BACKOFF =
             new ExponentialBackoff(Duration.ofSeconds(1), HOUR);
 
     // Scanners are cached across turns, because they learn the block range the nodes allow.
     private final Cache<String, HolderScanner> scanners =
             Caffeine.newBuilder().maximumSize(1_000).expireAfterAccess(HOUR).build();
     private final Chains chains;
-    private final TokenUse use;
+    private final TokenUse tokenUse;
     private final Primary primary;
     private final DueWork work;
     private final ReadingMetrics metrics;
@@ -58,13 +58,13 @@ class ReadingWorker {
 
     ReadingWorker(
             Chains chains,
-            TokenUse use,
+            TokenUse tokenUse,
             Primary primary,
             DueWork work,
             ReadingMetrics metrics,
             Clock clock) {
         this.chains = chains;
-        this.use = use;
+        this.tokenUse = tokenUse;
         this.primary = primary;
         this.work = work;
         this.metrics = metrics;
@@ -91,10 +91,10 @@ class ReadingWorker {
         Turn turn = new Turn(lease, reading, token);
         Chain chain = chains.find(token.chainId()).orElse(null);
         if (chain == null) {
-            pause(turn, AFTER_FAILURE.longest(), WaitingFor.NODES);
+            pause(turn, FAILURE_BACKOFF.longest(), WaitingFor.NODES);
         } else if (turn.isDaily()
                 && token.askedAt().plus(HOUR).isBefore(clock.instant())
-                && !use.hasOpenSpace(token)) {
+                && !tokenUse.hasOpenSpace(token)) {
             // Skip a day: no open space uses the token, and it was not requested lately.
             pause(turn, DAY, WaitingFor.HOLDERS);
         } else {
@@ -156,7 +156,7 @@ class ReadingWorker {
                     turn,
                     TokenProblem.nodesFailing(String.valueOf(e.getMessage())),
                     steps.failures() + 1,
-                    AFTER_FAILURE);
+                    FAILURE_BACKOFF);
         }
     }
 
@@ -204,13 +204,13 @@ class ReadingWorker {
             return;
         }
         if (!turn.isDaily() && rescans == Progress.MAX_RESCANS + 1) {
-            stopPublishing(turn.token(), problem);
+            refuseUntilNextDaily(turn.token(), problem);
         }
         refuse(turn, problem, rescans - Progress.MAX_RESCANS);
     }
 
     /** Refuses the token until a daily reading adds up, and schedules one within an hour. */
-    private void stopPublishing(Token token, TokenProblem problem) {
+    private void refuseUntilNextDaily(Token token, TokenProblem problem) {
         primary.call(c -> TokenRows.markRefused(c, token, problem));
         Instant due = clock.instant().plus(HOUR);
         primary.call(c -> ReadingRows.pendingDaily(c, token.id()))
@@ -223,7 +223,7 @@ class ReadingWorker {
      */
     private void refuse(Turn turn, TokenProblem problem, int failures) {
         if (!turn.isDaily()) {
-            fail(turn, problem, failures, AFTER_MISMATCH);
+            fail(turn, problem, failures, MISMATCH_BACKOFF);
             return;
         }
         Token token = turn.token();

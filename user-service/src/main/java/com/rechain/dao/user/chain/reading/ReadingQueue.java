@@ -13,7 +13,7 @@ import java.util.UUID;
 public final class ReadingQueue {
     private static final String CLAIM =
             "UPDATE token_reading SET lease_owner = ?, due_at = ? WHERE id = ? AND state = 'PENDING' AND due_at = ?";
-    private static final String WAITING =
+    private static final String SELECT_OVERDUE =
             "SELECT id FROM token_reading WHERE token_id = ? AND state = 'PENDING' AND kind = ? AND due_at < ?";
 
     private ReadingQueue() {}
@@ -47,7 +47,7 @@ public final class ReadingQueue {
         }
         // Update by id, because a range update would lock the readings of other workers.
         List<UUID> others =
-                Sql.of(WAITING).with(reading.tokenId(), reading.kind(), now).ids(connection);
+                Sql.of(SELECT_OVERDUE).with(reading.tokenId(), reading.kind(), now).ids(connection);
         if (!others.isEmpty()) {
             Sql.of("UPDATE token_reading SET due_at = ? WHERE due_at < ? AND id IN ")
                     .with(now, now)

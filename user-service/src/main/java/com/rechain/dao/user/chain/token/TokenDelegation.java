@@ -15,7 +15,7 @@ public enum TokenDelegation {
     public static final String UNSUPPORTED =
             "The contract has no function delegates(address) that returns one address. Delegation that is split among several delegates is not supported.";
 
-    public TokenRule.Delegation inRule() {
+    public TokenRule.Delegation toRuleDelegation() {
         return TokenRule.Delegation.valueOf(name());
     }
 

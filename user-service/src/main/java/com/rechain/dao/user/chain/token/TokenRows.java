@@ -25,7 +25,7 @@ public final class TokenRows {
               (id, chain_id, contract, name, symbol, decimals, total_supply, has_delegates, seen_block, state, asked_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 'SCANNING', ?)\
             """;
-    private static final String SET_STATE =
+    private static final String UPDATE_STATE =
             "UPDATE chain_token SET state = ?, total_supply = ?, refusal = ?, refusal_detail = ? WHERE id = ?";
 
     private TokenRows() {}
@@ -97,12 +97,12 @@ public final class TokenRows {
 
     public static int markReady(Connection connection, UUID id, BigInteger supply)
             throws SQLException {
-        return Sql.of(SET_STATE).with(Token.State.READY, supply, null, null, id).update(connection);
+        return Sql.of(UPDATE_STATE).with(Token.State.READY, supply, null, null, id).update(connection);
     }
 
     public static int markRefused(Connection connection, Token token, TokenProblem why)
             throws SQLException {
-        return Sql.of(SET_STATE)
+        return Sql.of(UPDATE_STATE)
                 .with(
                         Token.State.REFUSED,
                         token.facts().totalSupply(),

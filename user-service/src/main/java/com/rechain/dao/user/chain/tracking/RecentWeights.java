@@ -39,7 +39,7 @@ public class RecentWeights {
      * The weight at the newest final block. Empty if the block {@code known} is recent enough, the
      * quota of lookups is used up, or the nodes do not answer in time.
      */
-    public Optional<BigInteger> after(Block known, TokenRule rule, Address holder) {
+    public Optional<BigInteger> readIfNewerThan(Block known, TokenRule rule, Address holder) {
         return chains.find(rule.chainId())
                 .filter(_ -> known.time().isBefore(rule.readAt(clock.instant())))
                 .map(chain -> chain.budget(NodeBudget.Purpose.LOOKUP))

@@ -29,7 +29,7 @@ import java.util.UUID;
 /** Reads a new ERC-20 contract from the nodes, within the account and platform rate limits. */
 @ApplicationScoped
 class TokenLookup {
-    static final int PER_ACCOUNT = 30;
+    static final int LOOKUPS_PER_ACCOUNT = 30;
     private static final Duration WINDOW = Duration.ofHours(1);
 
     private final Cache<UUID, TokenBucket> accounts =
@@ -70,7 +70,7 @@ class TokenLookup {
                 Ids.next(),
                 nodes.chainId(),
                 contract,
-                requireFit(new Erc20(nodes, contract).facts(block), field),
+                requireUsable(new Erc20(nodes, contract).facts(block), field),
                 block.number(),
                 null,
                 -1,
@@ -86,7 +86,7 @@ class TokenLookup {
     }
 
     private TokenBucket allowance(UUID accountId, long now) {
-        return accounts.get(accountId, _ -> new TokenBucket(PER_ACCOUNT, WINDOW, now));
+        return accounts.get(accountId, _ -> new TokenBucket(LOOKUPS_PER_ACCOUNT, WINDOW, now));
     }
 
     private void requireAllowance(NodeBudget budget, UUID accountId) {
@@ -97,12 +97,12 @@ class TokenLookup {
         TokenBucket own = allowance(accountId, now);
         if (!own.tryAcquire(now)) {
             throw tooMany(
-                    "You can look up %d new tokens an hour.".formatted(PER_ACCOUNT),
+                    "You can look up %d new tokens an hour.".formatted(LOOKUPS_PER_ACCOUNT),
                     Duration.ofNanos(own.delay(now)));
         }
     }
 
-    private static TokenFacts requireFit(Parsed<TokenFacts> found, String field) {
+    private static TokenFacts requireUsable(Parsed<TokenFacts> found, String field) {
         if (found instanceof Parsed.Refused<TokenFacts>(List<Fault> faults)) {
             throw new TokenProblem(faults.getFirst().rule(), faults.getFirst().message())
                     .toException(field);

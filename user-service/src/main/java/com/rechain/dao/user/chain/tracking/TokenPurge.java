@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 @Singleton
 class TokenPurge {
-    private static final Duration UNUSED_KEPT = Duration.ofDays(7);
+    private static final Duration UNUSED_TOKEN_RETENTION = Duration.ofDays(7);
 
     private final Chains chains;
     private final TokenUse use;
@@ -51,7 +51,7 @@ class TokenPurge {
     }
 
     void purgeAt(Instant now) {
-        Instant cutoff = now.minus(UNUSED_KEPT);
+        Instant cutoff = now.minus(UNUSED_TOKEN_RETENTION);
         for (UUID id : primary.call(c -> TokenRows.askedBefore(c, cutoff))) {
             boolean isUsed =
                     primary.call(c -> TokenRows.find(c, id)).filter(use::hasSpace).isPresent();

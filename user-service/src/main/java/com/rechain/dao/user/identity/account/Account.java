@@ -148,7 +148,7 @@ public class Account {
     }
 
     /** Updates the name and shared email address of an {@link #addressless} account. */
-    void correct(String name, @Nullable String address, Instant now) {
+    void updateNameAndSharedAddress(String name, @Nullable String address, Instant now) {
         displayName = name;
         sharedAddress = address;
         updatedAt = now;

@@ -38,8 +38,8 @@ public class AccountMerges {
     public void merge(UUID from, UUID memberId) {
         Stream.of(from, memberId).sorted().forEach(accounts::lock);
         Account own = accounts.findById(from);
-        AccountView names = own.view();
-        String key = own.addressKey();
+        AccountView profile = own.view();
+        String emailKey = own.addressKey();
         steps.forEach(step -> step.transfer(from, memberId));
         // Drop the email address first, or closing would erase it from other invitations.
         own.loseAddress(clock.instant());
@@ -47,7 +47,7 @@ public class AccountMerges {
             throw new IllegalStateException("the account that is merged cannot be closed: " + from);
         }
         Account member = accounts.findById(memberId);
-        member.adoptProfile(names, key, clock.instant());
+        member.adoptProfile(profile, emailKey, clock.instant());
         accounts.flush();
         service.announceUpdate(member.view());
     }

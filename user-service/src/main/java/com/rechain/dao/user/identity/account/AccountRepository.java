@@ -33,7 +33,7 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
     }
 
     /** Filters {@code handles} to the ones in use. Loads no entity. */
-    List<String> taken(List<String> handles) {
+    List<String> takenHandles(List<String> handles) {
         return getEntityManager()
                 .createQuery("select a.handle from Account a where a.handle in ?1", String.class)
                 .setParameter(1, handles)

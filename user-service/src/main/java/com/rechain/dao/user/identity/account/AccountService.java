@@ -78,15 +78,15 @@ public class AccountService {
             Handle handle, String displayName, @Nullable String locale) {
         Instant now = clock.instant();
         UUID id = Ids.next();
-        EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
-        NewAccount registered = new NewAccount(handle, none, displayName, locale);
+        EmailAddress placeholderEmail = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        NewAccount registered = new NewAccount(handle, placeholderEmail, displayName, locale);
         return persistAndAnnounce(Account.registerClaimant(id, registered, now), now);
     }
 
     AccountView persistAndAnnounce(Account account, Instant now) {
         accounts.persistAndFlush(account);
         AccountView view = account.view();
-        append(
+        appendEvent(
                 view,
                 new AccountEvent.Registered(view.id(), view.handle(), view.displayName(), now));
         return view;
@@ -119,7 +119,7 @@ public class AccountService {
     /** The first free handle in {@code wanted}. It is not reserved. */
     @Transactional
     public Optional<Handle> firstFree(List<Handle> wanted) {
-        List<String> taken = accounts.taken(wanted.stream().map(Handle::text).toList());
+        List<String> taken = accounts.takenHandles(wanted.stream().map(Handle::text).toList());
         return wanted.stream().filter(handle -> !taken.contains(handle.text())).findFirst();
     }
 
@@ -187,7 +187,7 @@ public class AccountService {
         if (change.avatar() != null) {
             pictures.set(id, view.avatar());
         }
-        append(view, updated(view));
+        appendEvent(view, updated(view));
         return new UpdateOutcome.Updated(view);
     }
 
@@ -208,7 +208,7 @@ public class AccountService {
         account.close(clock.instant());
         accounts.flush();
         pictures.set(id);
-        append(account.view(), updated(account.view()));
+        appendEvent(account.view(), updated(account.view()));
         return new Closed();
     }
 
@@ -228,7 +228,7 @@ public class AccountService {
         account.suspend(now);
         closingSteps.forEach(step -> step.suspend(id));
         accounts.flush();
-        append(account.view(), new AccountEvent.Suspended(id, reason, now));
+        appendEvent(account.view(), new AccountEvent.Suspended(id, reason, now));
         return Optional.of(account.view());
     }
 
@@ -246,12 +246,12 @@ public class AccountService {
         Instant now = clock.instant();
         account.restore(now);
         accounts.flush();
-        append(account.view(), new AccountEvent.Restored(id, now));
+        appendEvent(account.view(), new AccountEvent.Restored(id, now));
         return Optional.of(account.view());
     }
 
     void announceUpdate(AccountView view) {
-        append(view, updated(view));
+        appendEvent(view, updated(view));
     }
 
     private static AccountEvent updated(AccountView view) {
@@ -259,7 +259,7 @@ public class AccountService {
                 view.id(), view.handle(), view.displayName(), view.avatar(), view.updatedAt());
     }
 
-    private void append(AccountView about, AccountEvent event) {
+    private void appendEvent(AccountView about, AccountEvent event) {
         outbox.append(event.type(), about.id(), event);
         // A wallet's id is known before its account exists, so it may be cached as missing.
         if (!(event instanceof AccountEvent.Registered) || about.wallet() != null) {

@@ -40,12 +40,12 @@ public class AddresslessAccounts {
                                 + Long.toString(
                                         ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
                                         Character.MAX_RADIX));
-        EmailAddress none = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
         Instant now = clock.instant();
         Account account =
                 Account.addressless(
                         id,
-                        new NewAccount(handle, none, name, locale),
+                        new NewAccount(handle, placeholderEmail, name, locale),
                         spaceId,
                         sharedAddress,
                         now);
@@ -56,9 +56,9 @@ public class AddresslessAccounts {
     }
 
     @Transactional(TxType.MANDATORY)
-    public void correct(UUID id, String name, @Nullable String sharedAddress) {
+    public void updateNameAndSharedAddress(UUID id, String name, @Nullable String sharedAddress) {
         Account account = accounts.findById(id);
-        account.correct(name, sharedAddress, clock.instant());
+        account.updateNameAndSharedAddress(name, sharedAddress, clock.instant());
         accounts.flush();
         service.announceUpdate(account.view());
     }

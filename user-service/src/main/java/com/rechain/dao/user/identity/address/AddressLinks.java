@@ -37,12 +37,12 @@ public class AddressLinks {
     /**
      * Redeems {@code link} and runs {@code change} in the same transaction.
      *
-     * @param isWanted whether the account, in its current state, may still get the address
+     * @param mayGetAddress whether the account, in its current state, may still get the address
      * @param change assigns the address, and performs the link's other effects
      */
     public LinkOutcome use(
             MailLink link,
-            Predicate<AccountView> isWanted,
+            Predicate<AccountView> mayGetAddress,
             BiConsumer<AccountView, EmailAddress> change) {
         UUID id = link.accountId();
         EmailAddress address = EmailAddress.parse(link.address()).orElse(null);
@@ -52,7 +52,7 @@ public class AddressLinks {
                         .call(() -> {
                             boolean taken = addresses.isTaken(id, address);
                             AccountView account =
-                                    accounts.findActive(id).filter(isWanted).orElse(null);
+                                    accounts.findActive(id).filter(mayGetAddress).orElse(null);
                             if (account == null) {
                                 return new Spent();
                             }

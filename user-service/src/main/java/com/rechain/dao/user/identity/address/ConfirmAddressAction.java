@@ -28,7 +28,7 @@ public class ConfirmAddressAction implements LinkAction {
     private final NotificationAddresses notifications;
     private final AccountPlaceholders words;
     private final SecurityLog log;
-    private final ProvedAddresses proved;
+    private final ProvedAddresses provedAddresses;
 
     ConfirmAddressAction(
             AddressLinks addressLinks,
@@ -36,8 +36,8 @@ public class ConfirmAddressAction implements LinkAction {
             NotificationAddresses notifications,
             AccountPlaceholders words,
             SecurityLog log,
-            ProvedAddresses proved) {
-        this.proved = proved;
+            ProvedAddresses provedAddresses) {
+        this.provedAddresses = provedAddresses;
         this.addressLinks = addressLinks;
         this.addresses = addresses;
         this.notifications = notifications;
@@ -69,7 +69,7 @@ public class ConfirmAddressAction implements LinkAction {
                         (account, address) -> addresses.assign(account.id(), address));
         if (outcome instanceof Done) {
             log.addressConfirmed(Objects.requireNonNull(id));
-            proved.takeOverMemberships(id);
+            provedAddresses.takeOverMemberships(id);
         }
         return outcome;
     }

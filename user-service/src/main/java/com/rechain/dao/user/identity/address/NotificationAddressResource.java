@@ -82,7 +82,7 @@ public class NotificationAddressResource {
     @Problems("too-many-requests: the address has got too many mails lately")
     public Response set(
             @NotNull @Valid NotificationAddressRequest request, @Context HttpServerRequest http) {
-        UUID id = requireRecentWallet();
+        UUID id = requireRecentWalletSignIn();
         EmailAddress wanted = EmailAddress.parse(request.email()).orElseThrow();
         Optional<Duration> delay = throttle.countMail(wanted, Client.of(http));
         if (delay.isPresent()) {
@@ -100,11 +100,11 @@ public class NotificationAddressResource {
     @APIResponse(responseCode = "204", description = "Removed")
     @Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
     public Response remove() {
-        addresses.remove(requireRecentWallet());
+        addresses.remove(requireRecentWalletSignIn());
         return Response.noContent().build();
     }
 
-    private UUID requireRecentWallet() {
+    private UUID requireRecentWalletSignIn() {
         Caller me = caller.require();
         if (!WalletView.isWalletId(me.userId())) {
             throw new ProblemException(

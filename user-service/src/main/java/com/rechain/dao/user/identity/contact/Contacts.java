@@ -17,7 +17,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class Contacts {
-    private static final String ACTIVE =
+    private static final String SELECT_ACTIVE =
             "SELECT id, IF(email_verified_at IS NULL, COALESCE(shared_address, notification_address), email) AS address, locale, time_zone, display_name, handle, shared_address, wallet_address"
                     + " FROM account WHERE status = 'ACTIVE' AND id IN ";
 
@@ -32,7 +32,7 @@ public class Contacts {
         if (ids.isEmpty()) {
             return List.of();
         }
-        Sql select = Sql.of(ACTIVE + Sql.marks(ids.size()));
+        Sql select = Sql.of(SELECT_ACTIVE + Sql.marks(ids.size()));
         ids.forEach(select::with);
         return primary.call(c -> select.list(c, Contacts::read));
     }

@@ -30,7 +30,7 @@ public class CredentialService implements AccountClosingStep, AccountMergeStep, 
     }
 
     @Override
-    public List<UUID> usable(UUID accountId) {
+    public List<UUID> usableCredentialIds(UUID accountId) {
         return credentials.password(accountId).map(Credential::id).stream().toList();
     }
 
@@ -42,9 +42,9 @@ public class CredentialService implements AccountClosingStep, AccountMergeStep, 
 
     /** Replaces the password hash; returns false if another request has replaced it meanwhile. */
     @Transactional
-    public boolean replace(UUID accountId, PasswordHash present, PasswordHash next) {
+    public boolean replace(UUID accountId, PasswordHash current, PasswordHash next) {
         Optional<Credential> credential =
-                credentials.password(accountId).filter(c -> c.passwordHash().equals(present));
+                credentials.password(accountId).filter(c -> c.passwordHash().equals(current));
         credential.ifPresent(c -> c.replace(next, clock.instant()));
         return credential.isPresent();
     }

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 /** Finds the recipients of a batch of invitation mails, in two queries. */
 @ApplicationScoped
 class InvitedReaders {
-    private static final String INVITATIONS =
+    private static final String SELECT_INVITATIONS =
             "SELECT id, space_id, invited_by FROM invitation WHERE id IN ";
-    private static final String ACCOUNTS =
+    private static final String SELECT_CONFIRMED_ACCOUNTS =
             "SELECT email_key, id FROM account WHERE email_verified_at IS NOT NULL AND email_key IN ";
 
     private final Primary primary;
@@ -44,7 +44,7 @@ class InvitedReaders {
         for (MailLink link : links) {
             Origin origin = origins.get(link.subjectId());
             List<String> keys = keys(link);
-            UUID holder =
+            UUID confirmedAccountId =
                     keys.stream()
                             .map(accounts::get)
                             .filter(Objects::nonNull)
@@ -56,7 +56,7 @@ class InvitedReaders {
                         new InvitedReader(
                                 origin.spaceId(),
                                 origin.invitedBy(),
-                                link.accountId() == null ? holder : link.accountId(),
+                                link.accountId() == null ? confirmedAccountId : link.accountId(),
                                 hash(Collections.min(keys))));
             }
         }
@@ -66,7 +66,7 @@ class InvitedReaders {
     private Map<UUID, Origin> origins(Object[] ids) {
         return primary
                 .call(c ->
-                        Sql.of(INVITATIONS)
+                        Sql.of(SELECT_INVITATIONS)
                                 .add(Sql.marks(ids.length), ids)
                                 .list(
                                         c,
@@ -82,7 +82,7 @@ class InvitedReaders {
     private Map<String, UUID> accounts(Object[] keys) {
         return primary
                 .call(c ->
-                        Sql.of(ACCOUNTS)
+                        Sql.of(SELECT_CONFIRMED_ACCOUNTS)
                                 .add(Sql.marks(keys.length), keys)
                                 .list(c, row -> Map.entry(row.getString(1), Columns.id(row, 2))))
                 .stream()

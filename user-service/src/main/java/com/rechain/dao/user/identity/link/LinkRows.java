@@ -81,13 +81,13 @@ class LinkRows {
         primary.call(revoke::update);
     }
 
-    void revokeAbout(Collection<UUID> subjectIds, Instant now) {
+    void revokeBySubject(Collection<UUID> subjectIds, Instant now) {
         Sql revoke = Sql.of(REVOKE).with(now);
         revoke.add(" AND subject_id IN " + Sql.marks(subjectIds.size()), subjectIds.toArray());
         primary.call(revoke::update);
     }
 
-    void revokeAbout(UUID subjectId, UUID accountId, LinkKind kind, Instant now) {
+    void revokeBySubject(UUID subjectId, UUID accountId, LinkKind kind, Instant now) {
         primary.call(c ->
                 Sql.of(REVOKE)
                         .with(now)

@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
 @Singleton
 public class LinkTokens {
     private static final String PURPOSE = "links in mails ";
-    private static final int HALF = 16;
-    private static final int CODES = 100_000_000;
-    private static final byte[] NOTHING = {};
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{43}");
+    private static final int HALF_TOKEN_BYTES = 16;
+    private static final int CODE_COUNT = 100_000_000;
+    private static final byte[] NO_SUBJECT = {};
+    private static final Pattern TOKEN_PATTERN = Pattern.compile("[A-Za-z0-9_-]{43}");
 
     private final HmacSha256 hmac;
 
@@ -41,7 +41,7 @@ public class LinkTokens {
     }
 
     String of(UUID linkId) {
-        return token(linkId, NOTHING);
+        return token(linkId, NO_SUBJECT);
     }
 
     /** A token that is valid only together with the id of {@code subject}, such as a proposal. */
@@ -51,7 +51,7 @@ public class LinkTokens {
 
     /** The link id in {@code token}; empty if its HMAC is wrong. */
     Optional<UUID> read(String token) {
-        return linkId(token, NOTHING);
+        return linkId(token, NO_SUBJECT);
     }
 
     /** The link id in {@code token}; empty if its HMAC is wrong for {@code subject}. */
@@ -62,7 +62,7 @@ public class LinkTokens {
     /** An eight-digit code that can be typed on another device instead of opening the link. */
     String code(UUID linkId) {
         long number = ByteBuffer.wrap(signature(linkId, bytes("code"))).getLong();
-        return String.format(Locale.ROOT, "%08d", Math.floorMod(number, CODES));
+        return String.format(Locale.ROOT, "%08d", Math.floorMod(number, CODE_COUNT));
     }
 
     boolean isCode(UUID linkId, String code) {
@@ -70,16 +70,16 @@ public class LinkTokens {
     }
 
     private String token(UUID linkId, byte[] subject) {
-        byte[] token = Arrays.copyOf(Ids.toBytes(linkId), 2 * HALF);
-        System.arraycopy(signature(linkId, subject), 0, token, HALF, HALF);
+        byte[] token = Arrays.copyOf(Ids.toBytes(linkId), 2 * HALF_TOKEN_BYTES);
+        System.arraycopy(signature(linkId, subject), 0, token, HALF_TOKEN_BYTES, HALF_TOKEN_BYTES);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
     private Optional<UUID> linkId(String token, byte[] subject) {
-        if (!FORM.matcher(token).matches()) {
+        if (!TOKEN_PATTERN.matcher(token).matches()) {
             return Optional.empty();
         }
-        UUID id = Ids.fromBytes(Arrays.copyOf(Base64.getUrlDecoder().decode(token), HALF));
+        UUID id = Ids.fromBytes(Arrays.copyOf(Base64.getUrlDecoder().decode(token), HALF_TOKEN_BYTES));
         return MessageDigest.isEqual(bytes(token(id, subject)), bytes(token))
                 ? Optional.of(id)
                 : Optional.empty();
@@ -87,7 +87,7 @@ public class LinkTokens {
 
     private byte[] signature(UUID linkId, byte[] subject) {
         return hmac.of(
-                ByteBuffer.allocate(HALF + subject.length)
+                ByteBuffer.allocate(HALF_TOKEN_BYTES + subject.length)
                         .put(Ids.toBytes(linkId))
                         .put(subject)
                         .array());
@@ -98,7 +98,7 @@ public class LinkTokens {
     }
 
     private static String randomSecret() {
-        byte[] random = new byte[2 * HALF];
+        byte[] random = new byte[2 * HALF_TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         return HexFormat.of().formatHex(random);
     }

@@ -79,7 +79,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
      * @param locale the language of the mail, as a BCP 47 tag; null if it is not known
      */
     @Transactional(TxType.MANDATORY)
-    public void offer(
+    public void createForAddress(
             LinkKind kind,
             String address,
             UUID subjectId,
@@ -164,14 +164,14 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     @Transactional(TxType.MANDATORY)
-    public void endAccess(UUID accountId) {
+    public void revokeSignInAndBallotLinks(UUID accountId) {
         rows.revoke(accountId, List.of(LinkKind.SIGN_IN, LinkKind.BALLOT), clock.instant());
     }
 
     /** Revokes the account's ballot links in one space. */
     @Transactional(TxType.MANDATORY)
     public void endBallotLinks(UUID spaceId, UUID accountId) {
-        rows.revokeAbout(spaceId, accountId, LinkKind.BALLOT, clock.instant());
+        rows.revokeBySubject(spaceId, accountId, LinkKind.BALLOT, clock.instant());
     }
 
     /** Revokes the account's open links of the same kind that are newer than {@code link}. */
@@ -184,8 +184,8 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
      * Revokes all open links about these subjects, such as invitations. There must be at least one.
      */
     @Transactional(TxType.MANDATORY)
-    public void revokeAbout(List<UUID> subjectIds) {
-        rows.revokeAbout(subjectIds, clock.instant());
+    public void revokeBySubject(List<UUID> subjectIds) {
+        rows.revokeBySubject(subjectIds, clock.instant());
     }
 
     @Override

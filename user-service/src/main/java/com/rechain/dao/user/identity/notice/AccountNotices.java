@@ -35,8 +35,8 @@ public class AccountNotices {
     }
 
     private void send(AccountView account, MailNotice notice, Map<String, String> values) {
-        Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));
-        words.putAll(values);
-        mails.request(notice, account.email(), account.id(), words);
+        Map<String, String> placeholders = new HashMap<>(AccountPlaceholders.of(account));
+        placeholders.putAll(values);
+        mails.request(notice, account.email(), account.id(), placeholders);
     }
 }

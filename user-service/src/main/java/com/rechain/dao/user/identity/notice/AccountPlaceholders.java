@@ -19,21 +19,21 @@ public class AccountPlaceholders {
 
     /** The placeholder values for a mail to the owner of {@code account}. */
     public static Map<String, String> of(AccountView account) {
-        Map<String, String> words = new HashMap<>();
-        words.put("handle", account.handle());
-        words.put("displayName", account.displayName());
-        Optional.ofNullable(account.timeZone()).ifPresent(zone -> words.put("timeZone", zone));
-        return words;
+        Map<String, String> placeholders = new HashMap<>();
+        placeholders.put("handle", account.handle());
+        placeholders.put("displayName", account.displayName());
+        Optional.ofNullable(account.timeZone()).ifPresent(zone -> placeholders.put("timeZone", zone));
+        return placeholders;
     }
 
     /** The placeholder values for the page of {@code link}. */
     public Map<String, String> of(MailLink link) {
         Optional<AccountView> account =
                 Optional.ofNullable(link.accountId()).flatMap(accounts::find);
-        Map<String, String> words = new HashMap<>();
-        words.put("address", link.address());
-        words.put("handle", account.map(AccountView::handle).orElse(""));
-        account.map(AccountView::locale).ifPresent(locale -> words.put("locale", locale));
-        return words;
+        Map<String, String> placeholders = new HashMap<>();
+        placeholders.put("address", link.address());
+        placeholders.put("handle", account.map(AccountView::handle).orElse(""));
+        account.map(AccountView::locale).ifPresent(locale -> placeholders.put("locale", locale));
+        return placeholders;
     }
 }

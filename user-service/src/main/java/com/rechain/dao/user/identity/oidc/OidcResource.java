@@ -130,7 +130,7 @@ public class OidcResource {
                             session,
                             account,
                             devices.recordSignIn(account, client, headers, PATH + "/finish"),
-                            cookie.none());
+                            cookie.deletionCookie());
             case Refused(Problem problem) -> ProblemResponses.of(problem);
         };
     }

@@ -43,10 +43,10 @@ import org.jspecify.annotations.Nullable;
 @Produces(PageResponses.HTML)
 @RunOnVirtualThread
 public class ProviderPageResource {
-    private static final String TEXTS = "PROVIDER_SIGN_IN";
+    private static final String TEXT_KEY_PREFIX = "PROVIDER_SIGN_IN";
 
     /** The cookie that the web app sets when it redirects a user to the provider. */
-    private static final String FROM_APP = "dao_sign_in_app";
+    private static final String FROM_APP_COOKIE = "dao_sign_in_app";
 
     private static final String PAGE_OF_APP = "/signing-in";
     private static final int NOT_FOUND = 404;
@@ -76,7 +76,7 @@ public class ProviderPageResource {
     public Response show(
             @QueryParam("code") @Nullable String code,
             @QueryParam("state") @Nullable String state,
-            @CookieParam(FROM_APP) @Nullable String fromApp,
+            @CookieParam(FROM_APP_COOKIE) @Nullable String fromApp,
             @HeaderParam(HttpHeaders.ACCEPT_LANGUAGE) @Nullable String language) {
         if (fromApp != null) {
             return backToApp(code, state);
@@ -84,13 +84,13 @@ public class ProviderPageResource {
         PageTexts texts = PageTexts.preferred(language);
         Optional<String> name = provider.name();
         if (name.isEmpty()) {
-            return refused(NOT_FOUND, texts, texts.get(TEXTS + ".not-found"));
+            return refused(NOT_FOUND, texts, texts.get(TEXT_KEY_PREFIX + ".not-found"));
         }
         // The provider sends an error instead of a code if the person has not agreed.
         if (code == null || state == null) {
-            return refused(BAD_REQUEST, texts, texts.get(TEXTS + ".canceled"));
+            return refused(BAD_REQUEST, texts, texts.get(TEXT_KEY_PREFIX + ".canceled"));
         }
-        return PageResponses.of(200, new PageHtml(texts).form(TEXTS, name.get()));
+        return PageResponses.of(200, new PageHtml(texts).form(TEXT_KEY_PREFIX, name.get()));
     }
 
     @POST
@@ -104,7 +104,7 @@ public class ProviderPageResource {
             @Context HttpServerRequest http) {
         PageTexts texts = PageTexts.preferred(language);
         if (code == null || state == null) {
-            return refused(BAD_REQUEST, texts, texts.get(TEXTS + ".canceled"));
+            return refused(BAD_REQUEST, texts, texts.get(TEXT_KEY_PREFIX + ".canceled"));
         }
         Client client = Client.of(http);
         return switch (signIns.finish(cookie.read(headers), code, state, client)) {
@@ -112,24 +112,24 @@ public class ProviderPageResource {
                 NewCookie device =
                         devices.recordSignIn(
                                 account, client, headers, IdentityProvider.RETURN_PATH);
-                yield done(texts, responses.of(session, account, device, cookie.none()));
+                yield done(texts, responses.of(session, account, device, cookie.deletionCookie()));
             }
             case Refused(Problem problem) ->
                     refused(
                             problem.status(),
                             texts,
-                            texts.get(TEXTS + "." + problem.code(), problem.detail()));
+                            texts.get(TEXT_KEY_PREFIX + "." + problem.code(), problem.detail()));
         };
     }
 
     /** Redirects to the web app, with the code in the URL fragment to keep it out of logs. */
     private static Response backToApp(@Nullable String code, @Nullable String state) {
-        String proof =
+        String fragment =
                 code == null || state == null
                         ? ""
                         : "#code=" + encode(code) + "&state=" + encode(state);
         return Response.status(Response.Status.SEE_OTHER)
-                .header(HttpHeaders.LOCATION, PAGE_OF_APP + proof)
+                .header(HttpHeaders.LOCATION, PAGE_OF_APP + fragment)
                 .header(HttpHeaders.CACHE_CONTROL, "no-store")
                 .build();
     }
@@ -141,7 +141,7 @@ public class ProviderPageResource {
     /** The success page, with the session cookies that the web app needs for an access token. */
     private static Response done(PageTexts texts, Response signedIn) {
         String html =
-                new PageHtml(texts).notice(texts.get("done.title"), texts.get(TEXTS + ".done"));
+                new PageHtml(texts).notice(texts.get("done.title"), texts.get(TEXT_KEY_PREFIX + ".done"));
         return Response.fromResponse(PageResponses.of(200, html))
                 .cookie(signedIn.getCookies().values().toArray(NewCookie[]::new))
                 .build();
@@ -149,6 +149,6 @@ public class ProviderPageResource {
 
     private static Response refused(int status, PageTexts texts, String why) {
         return PageResponses.of(
-                status, new PageHtml(texts).notice(texts.get(TEXTS + ".refused"), why));
+                status, new PageHtml(texts).notice(texts.get(TEXT_KEY_PREFIX + ".refused"), why));
     }
 }

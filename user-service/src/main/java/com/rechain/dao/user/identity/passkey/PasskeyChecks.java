@@ -41,12 +41,12 @@ public class PasskeyChecks implements SignInMethod {
      * Options that accept any passkey for this platform, and require user verification. They are
      * the same for all users. Empty if the public URL does not support passkeys.
      */
-    public Optional<RequestOptions> askForAny(byte[] challenge) {
+    public Optional<RequestOptions> optionsForAnyPasskey(byte[] challenge) {
         return party.map(relyingParty -> options(relyingParty, challenge, List.of(), "required"));
     }
 
     /** Options for the account's passkeys as a second factor; empty if none is usable. */
-    public Optional<RequestOptions> askFor(UUID accountId, byte[] challenge) {
+    public Optional<RequestOptions> optionsForAccount(UUID accountId, byte[] challenge) {
         List<CredentialDescriptor> known =
                 rows.list(accountId).stream().map(Passkey::descriptor).toList();
         return party.filter(_ -> !known.isEmpty())
@@ -96,7 +96,7 @@ public class PasskeyChecks implements SignInMethod {
     }
 
     @Override
-    public List<UUID> usable(UUID accountId) {
+    public List<UUID> usableCredentialIds(UUID accountId) {
         return party.isEmpty()
                 ? List.of()
                 : rows.list(accountId).stream().map(Passkey::id).toList();

@@ -47,7 +47,7 @@ public class PasskeyOptionsResource {
     public Response options() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? passkeys.options(me).map(NoStoreResponses::ok).orElseGet(RelyingParty::missing)
-                : RecentSignIn.missing();
+                ? passkeys.options(me).map(NoStoreResponses::ok).orElseGet(RelyingParty::unavailableResponse)
+                : RecentSignIn.signInRequiredResponse();
     }
 }

@@ -102,7 +102,7 @@ public class PasskeyResource {
                             .entity(added)
                             .header(HttpHeaders.CACHE_CONTROL, "no-store")
                             .build();
-            case AddPasskeyOutcome.Unavailable() -> RelyingParty.missing();
+            case AddPasskeyOutcome.Unavailable() -> RelyingParty.unavailableResponse();
             case AddPasskeyOutcome.Refused() ->
                     ProblemResponses.of(
                             PlatformProblem.MALFORMED_REQUEST
@@ -141,7 +141,7 @@ public class PasskeyResource {
     public Response remove(@PathParam("id") UUID id) {
         Caller me = caller.require();
         if (!recentSignIn.mayChangeSignInMethods(me)) {
-            return RecentSignIn.missing();
+            return RecentSignIn.signInRequiredResponse();
         }
         return switch (passkeys.remove(me.userId(), id)) {
             case Removed() -> Response.noContent().build();

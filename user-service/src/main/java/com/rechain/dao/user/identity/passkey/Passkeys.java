@@ -147,8 +147,8 @@ class Passkeys {
             return new TooMany();
         }
         rows.insert(passkey);
-        List<String> shown = factors.completeAddition(accountId, MailNotice.PASSKEY_ADDED, codes);
-        return new Added(new NewPasskeyView(PasskeyView.of(passkey), shown));
+        List<String> recoveryCodes = factors.completeAddition(accountId, MailNotice.PASSKEY_ADDED, codes);
+        return new Added(new NewPasskeyView(PasskeyView.of(passkey), recoveryCodes));
     }
 
     /** Answers a retried request with the stored passkey, without the recovery codes. */

@@ -23,21 +23,21 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class HashPool {
     private final ThreadPoolExecutor threads;
-    private final Timer time;
+    private final Timer hashTimer;
 
     HashPool(PasswordConfig config, MeterRegistry metrics) {
-        int permits =
+        int threadCount =
                 config.permits()
                         .orElse(Math.max(1, Runtime.getRuntime().availableProcessors() - 1));
         threads =
                 new ThreadPoolExecutor(
-                        permits,
-                        permits,
+                        threadCount,
+                        threadCount,
                         0,
                         TimeUnit.SECONDS,
                         queue(config.queue()),
                         Thread.ofPlatform().daemon().name("password-hash-", 0).factory());
-        time = Timer.builder("dao.passwords.hash").publishPercentileHistogram().register(metrics);
+        hashTimer = Timer.builder("dao.passwords.hash").publishPercentileHistogram().register(metrics);
         Gauge.builder("dao.passwords.hash.queued", threads, pool -> pool.getQueue().size())
                 .register(metrics);
         Gauge.builder("dao.passwords.hash.running", threads, ThreadPoolExecutor::getActiveCount)
@@ -67,7 +67,7 @@ public class HashPool {
 
     private <T> Future<T> submit(Supplier<T> hashing) {
         try {
-            return threads.submit(() -> time.record(hashing));
+            return threads.submit(() -> hashTimer.record(hashing));
         } catch (RejectedExecutionException _) {
             throw new HashPoolFullException();
         }

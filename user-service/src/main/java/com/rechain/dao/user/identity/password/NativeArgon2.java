@@ -9,7 +9,7 @@ import org.jboss.logging.Logger;
 /** Computes Argon2id with the reference implementation in native code. */
 final class NativeArgon2 implements Argon2Engine {
     private static final Logger LOG = Logger.getLogger(NativeArgon2.class);
-    private static final Argon2Parameters SMALL = new Argon2Parameters(64, 1, 1);
+    private static final Argon2Parameters TEST_PARAMETERS = new Argon2Parameters(64, 1, 1);
 
     private final Argon2Advanced library;
 
@@ -24,7 +24,7 @@ final class NativeArgon2 implements Argon2Engine {
                     new NativeArgon2(
                             Argon2Factory.createAdvanced(Argon2Types.ARGON2id, 16, HASH_LENGTH));
             // The library is only linked at the first call, so compute a test hash.
-            engine.hash(new byte[15], new byte[16], SMALL);
+            engine.hash(new byte[15], new byte[16], TEST_PARAMETERS);
             return Optional.of(engine);
         } catch (LinkageError | RuntimeException e) {
             LOG.warnf(

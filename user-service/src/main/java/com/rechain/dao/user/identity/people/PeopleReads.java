@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 @Startup
 @ApplicationScoped
 class PeopleReads {
-    private static final String PEOPLE =
+    private static final String SELECT_PEOPLE =
             "SELECT id, handle, display_name, avatar, status, created_at, wallet_chain_id, wallet_address FROM account";
 
     private static final int ENTRY_BYTES = 300;
@@ -58,7 +58,7 @@ class PeopleReads {
     /** The person with this handle. */
     Optional<PublicAccountView> find(Handle handle) {
         return reads.read(c ->
-                Sql.of(PEOPLE)
+                Sql.of(SELECT_PEOPLE)
                         .where("handle = ?", handle.text())
                         .first(c, AccountReads::publicView));
     }
@@ -71,14 +71,14 @@ class PeopleReads {
                         .toList();
         return List.copyOf(
                 freshness
-                        .fromCache(required -> cache.getAll(sorted, required, _ -> true, loader))
+                        .fromCache(requiredMicros -> cache.getAll(sorted, requiredMicros, _ -> true, loader))
                         .values());
     }
 
-    private Versioned<Map<UUID, PublicAccountView>> load(List<UUID> ids, long required) {
-        Sql people = Sql.of(PEOPLE).where("id IN " + Sql.marks(ids.size()), ids.toArray());
+    private Versioned<Map<UUID, PublicAccountView>> load(List<UUID> ids, long requiredMicros) {
+        Sql people = Sql.of(SELECT_PEOPLE).where("id IN " + Sql.marks(ids.size()), ids.toArray());
         return reads.read(
-                required,
+                requiredMicros,
                 c ->
                         people.list(c, AccountReads::publicView).stream()
                                 .collect(

@@ -21,7 +21,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 class ArchiveWriter {
     private static final Logger LOG = Logger.getLogger(ArchiveWriter.class);
-    private static final int BUFFER = 32_768;
+    private static final int BUFFER_BYTES = 32_768;
 
     private final PersonalDataDocuments documents;
     private final RemoteParts remote;
@@ -52,7 +52,7 @@ class ArchiveWriter {
      */
     void write(AccountView account, String readme, OutputStream output) throws IOException {
         // Deliberately not closed on failure, because closing would complete the file.
-        ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output, BUFFER), UTF_8);
+        ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output, BUFFER_BYTES), UTF_8);
         Instant now = clock.instant();
         begin(zip, "README.txt", now);
         zip.write(readme.getBytes(UTF_8));

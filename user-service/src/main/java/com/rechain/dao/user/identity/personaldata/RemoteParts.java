@@ -35,7 +35,7 @@ class RemoteParts {
     private static final Duration FIRST_BYTE_TIMEOUT = Duration.ofSeconds(10);
     // Shorter than the gateway's idle timeout.
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(20);
-    private static final int BUFFER = 16_384;
+    private static final int BUFFER_BYTES = 16_384;
 
     private final HttpClient http =
             HttpClient.newBuilder()
@@ -87,7 +87,7 @@ class RemoteParts {
      */
     void copy(RemotePart part, UUID personId, OutputStream output) throws IOException {
         try (InputStream body = open(part, personId)) {
-            byte[] buffer = new byte[BUFFER];
+            byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = read(part, personId, body, buffer);
                     read >= 0;
                     read = read(part, personId, body, buffer)) {

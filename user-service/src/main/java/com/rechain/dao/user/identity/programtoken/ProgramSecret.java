@@ -15,10 +15,10 @@ record ProgramSecret(String text) {
     private static final String PREFIX = "dao_";
     private static final Pattern FORM = Pattern.compile(PREFIX + "[A-Za-z0-9_-]{43}");
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int LENGTH = 32;
+    private static final int RANDOM_BYTES = 32;
 
     static ProgramSecret make() {
-        byte[] bytes = new byte[LENGTH];
+        byte[] bytes = new byte[RANDOM_BYTES];
         RANDOM.nextBytes(bytes);
         return new ProgramSecret(
                 PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));

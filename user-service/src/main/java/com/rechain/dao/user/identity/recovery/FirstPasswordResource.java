@@ -78,7 +78,7 @@ public class FirstPasswordResource {
     public Response choose(@NotNull @Valid FirstPasswordRequest request) {
         Caller me = caller.require();
         if (!recent.mayChangeSignInMethods(me)) {
-            return RecentSignIn.missing();
+            return RecentSignIn.signInRequiredResponse();
         }
         return passwords
                 .choose(me.userId(), request.newPassword())

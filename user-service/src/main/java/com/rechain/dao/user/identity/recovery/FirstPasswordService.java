@@ -25,7 +25,7 @@ import java.util.UUID;
 @ApplicationScoped
 class FirstPasswordService {
     // Accounts younger than this get no notification about their first password.
-    private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
+    private static final Duration NEW_ACCOUNT_AGE = Duration.ofHours(1);
 
     private final AccountService accounts;
     private final CredentialService credentials;
@@ -82,7 +82,7 @@ class FirstPasswordService {
         }
         credentials.create(account.id(), hash);
         if (account.emailVerifiedAt() != null
-                && clock.instant().isAfter(account.createdAt().plus(NEW_ACCOUNT))) {
+                && clock.instant().isAfter(account.createdAt().plus(NEW_ACCOUNT_AGE))) {
             mails.request(
                     MailNotice.PASSWORD_CHANGED,
                     account.email(),

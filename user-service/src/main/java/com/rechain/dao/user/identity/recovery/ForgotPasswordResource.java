@@ -41,8 +41,8 @@ public class ForgotPasswordResource {
     @Problems("too-many-requests: too many mails were asked for")
     public Response request(
             @NotNull @Valid ForgotPasswordRequest request, @Context HttpServerRequest http) {
-        EmailAddress who = EmailAddress.parse(request.email()).orElseThrow();
-        return resets.request(who, Client.of(http))
+        EmailAddress email = EmailAddress.parse(request.email()).orElseThrow();
+        return resets.request(email, Client.of(http))
                 .map(MailThrottle::refused)
                 .orElseGet(() -> Response.accepted().build());
     }

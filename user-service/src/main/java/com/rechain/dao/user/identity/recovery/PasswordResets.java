@@ -75,7 +75,7 @@ public class PasswordResets {
                 AccountPlaceholders.of(account));
     }
 
-    private void createDecoyLink(EmailAddress who) {
-        links.createRevoked(LinkKind.RESET_PASSWORD, who.text(), VALID_FOR, NO_NAMES);
+    private void createDecoyLink(EmailAddress email) {
+        links.createRevoked(LinkKind.RESET_PASSWORD, email.text(), VALID_FOR, NO_NAMES);
     }
 }

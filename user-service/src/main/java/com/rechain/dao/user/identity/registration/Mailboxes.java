@@ -14,7 +14,7 @@ import java.util.Set;
 @ApplicationScoped
 class Mailboxes {
     // Locks the row: if both spellings are registered at the same time, only one commits.
-    private static final String OTHERS =
+    private static final String LOCK_OTHER_SPELLINGS =
             "SELECT id FROM account WHERE email_key IN (%s) LIMIT 1 FOR UPDATE";
 
     private final Primary primary;
@@ -30,7 +30,7 @@ class Mailboxes {
             return false;
         }
         Sql others =
-                Sql.of(OTHERS.formatted(String.join(", ", Collections.nCopies(keys.size(), "?"))));
+                Sql.of(LOCK_OTHER_SPELLINGS.formatted(String.join(", ", Collections.nCopies(keys.size(), "?"))));
         keys.forEach(others::with);
         return primary.call(c -> others.first(c, _ -> true)).isPresent();
     }

@@ -18,10 +18,10 @@ public class PasswordFingerprint {
 
     private static final String PURPOSE = "registration fingerprint ";
 
-    private final HmacSha256 passwords;
+    private final HmacSha256 hmac;
 
     PasswordFingerprint(TokenConfig config) {
-        passwords = HmacSha256.withKey(PURPOSE + config.keyEncryptionKey());
+        hmac = HmacSha256.withKey(PURPOSE + config.keyEncryptionKey());
     }
 
     /** The values that two requests are compared by. */
@@ -33,7 +33,7 @@ public class PasswordFingerprint {
         values.add(
                 HexFormat.of()
                         .formatHex(
-                                passwords.of(request.password().getBytes(StandardCharsets.UTF_8))));
+                                hmac.of(request.password().getBytes(StandardCharsets.UTF_8))));
         // Omit a null locale, so that the previous release computes the same fingerprint.
         if (request.locale() != null) {
             values.add(request.locale());

@@ -91,7 +91,7 @@ public class RegistrationResource {
         if (flaw.isPresent()) {
             return ProblemResponses.of(flaw.get().problem("password"));
         }
-        IdempotentRequest once =
+        IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(
                         NO_ACCOUNT,
                         NO_ACCOUNT,
@@ -100,7 +100,7 @@ public class RegistrationResource {
                         fingerprint.of(request));
         // Hash before the transaction, so that no connection is held while waiting for the pool.
         PasswordHash hash = hasher.hash(request.password());
-        return keys.once(once, () -> respond(register(request, hash)));
+        return keys.once(idempotentRequest, () -> respond(register(request, hash)));
     }
 
     private RegistrationOutcome register(RegisterRequest request, PasswordHash hash) {

@@ -61,7 +61,7 @@ public class FactorResource {
     public Response replaceCodes() {
         Caller me = caller.require();
         if (!recentSignIn.mayChangeSignInMethods(me)) {
-            return RecentSignIn.missing();
+            return RecentSignIn.signInRequiredResponse();
         }
         return factors.replaceCodes(me.userId())
                 .map(codes -> NoStoreResponses.ok(new RecoveryCodesView(codes)))

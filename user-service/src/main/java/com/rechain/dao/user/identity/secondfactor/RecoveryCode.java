@@ -19,12 +19,12 @@ record RecoveryCode(String text) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";
     private static final Pattern FORM = Pattern.compile("[0-9][" + ALPHABET + "]{9}");
-    private static final int HALF = 5;
+    private static final int HALF_LENGTH = 5;
 
     static RecoveryCode make(int number) {
         return new RecoveryCode(
                 number
-                        + RANDOM.ints(2 * HALF - 1, 0, ALPHABET.length())
+                        + RANDOM.ints(2 * HALF_LENGTH - 1, 0, ALPHABET.length())
                                 .mapToObj(i -> String.valueOf(ALPHABET.charAt(i)))
                                 .collect(Collectors.joining()));
     }
@@ -48,7 +48,7 @@ record RecoveryCode(String text) {
 
     /** The code as people see it, such as {@code 3k7m2-q9x4t}. */
     String shown() {
-        return text.substring(0, HALF) + "-" + text.substring(HALF);
+        return text.substring(0, HALF_LENGTH) + "-" + text.substring(HALF_LENGTH);
     }
 
     /** Leaves the code out, so that no log has it. */

@@ -11,10 +11,10 @@ import java.util.regex.Pattern;
 public record RefreshSecret(String text) {
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{43}");
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int LENGTH = 32;
+    private static final int RANDOM_BYTES = 32;
 
     static RefreshSecret make() {
-        byte[] bytes = new byte[LENGTH];
+        byte[] bytes = new byte[RANDOM_BYTES];
         RANDOM.nextBytes(bytes);
         return new RefreshSecret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
     }

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public class SessionService implements AccountClosingStep, AccountMergeStep {
 
     // Limits sessions of smart-contract wallets, so that a former owner is signed out.
-    private static final Duration CONTRACT_LIFETIME = Duration.ofDays(1);
+    private static final Duration CONTRACT_WALLET_LIFETIME = Duration.ofDays(1);
 
     private final SessionRepository sessions;
     private final AccountService accounts;
@@ -79,8 +79,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     /** Starts a session for a wallet whose signature was just verified. */
     @Transactional
     public OpenedSession startForWallet(UUID accountId, Client client, boolean isContract) {
-        boolean isShortened = isContract && CONTRACT_LIFETIME.compareTo(config.absolute()) < 0;
-        return open(accountId, client, isShortened ? CONTRACT_LIFETIME : config.absolute());
+        boolean isShortened = isContract && CONTRACT_WALLET_LIFETIME.compareTo(config.absolute()) < 0;
+        return open(accountId, client, isShortened ? CONTRACT_WALLET_LIFETIME : config.absolute());
     }
 
     private OpenedSession open(UUID accountId, Client client, Duration lifetime) {
@@ -171,7 +171,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     @Transactional
     public void endAll(UUID accountId, @Nullable UUID kept, EndReason reason) {
         Instant now = clock.instant();
-        links.endAccess(accountId);
+        links.revokeSignInAndBallotLinks(accountId);
         sessions.openOf(accountId, now).stream()
                 .map(Session::id)
                 .filter(id -> !id.equals(kept))

@@ -71,13 +71,13 @@ public class JwksResource {
                             .retryAfter(Duration.ofSeconds(1)));
         }
         String json = json(keys.ring());
-        String tag = KeyPairs.tag(json);
+        String tag = KeyPairs.entityTag(json);
         Response.ResponseBuilder response =
                 IfNoneMatch.matches(ifNoneMatch, tag) ? Response.notModified() : Response.ok(json);
         return response.header(HttpHeaders.ETAG, tag)
                 .header(
                         HttpHeaders.CACHE_CONTROL,
-                        "public, max-age=" + keys.publishedFor().toSeconds())
+                        "public, max-age=" + keys.keySetMaxAge().toSeconds())
                 .build();
     }
 

@@ -54,7 +54,7 @@ final class KeyPairs {
     }
 
     /** A strong entity tag for published keys. */
-    static String tag(String json) {
+    static String entityTag(String json) {
         byte[] hash = Sha256.of(json.getBytes(StandardCharsets.UTF_8));
         return "\"" + Base64.getUrlEncoder().withoutPadding().encodeToString(hash) + "\"";
     }

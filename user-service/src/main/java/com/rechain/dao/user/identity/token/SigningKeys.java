@@ -184,7 +184,7 @@ public class SigningKeys implements VerificationKeys {
     }
 
     /** How long a verifier may use the key set that it has fetched. */
-    Duration publishedFor() {
+    Duration keySetMaxAge() {
         return config.checkEvery();
     }
 }

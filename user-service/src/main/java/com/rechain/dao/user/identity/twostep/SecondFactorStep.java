@@ -28,24 +28,24 @@ class SecondFactorStep implements SecondStep {
 
     @Override
     public Optional<Problem> challengeFor(AccountView account) {
-        Factors own = factors.of(account.id());
-        return own.areRequired() ? Optional.of(ask(account, own)) : Optional.empty();
+        Factors accountFactors = factors.of(account.id());
+        return accountFactors.areRequired() ? Optional.of(ask(account, accountFactors)) : Optional.empty();
     }
 
-    private Problem ask(AccountView account, Factors own) {
+    private Problem ask(AccountView account, Factors accountFactors) {
         SignInTicket ticket = tickets.make(account.id());
         Optional<RequestOptions> options =
-                own.passkeys() > 0
-                        ? passkeys.askFor(account.id(), ticket.bytes())
+                accountFactors.passkeys() > 0
+                        ? passkeys.optionsForAccount(account.id(), ticket.bytes())
                         : Optional.empty();
         List<SecondFactorMethod> methods = new ArrayList<>();
         if (options.isPresent()) {
             methods.add(SecondFactorMethod.PASSKEY);
         }
-        if (own.authenticatorApp()) {
+        if (accountFactors.authenticatorApp()) {
             methods.add(SecondFactorMethod.AUTHENTICATOR_APP);
         }
-        if (own.recoveryCodesLeft() > 0) {
+        if (accountFactors.recoveryCodesLeft() > 0) {
             methods.add(SecondFactorMethod.RECOVERY_CODE);
         }
         Problem problem =

@@ -60,7 +60,7 @@ class SignInMessages {
     /** The fields of a message that we have written. */
     record Challenge(long chainId, Address address, String nonce) {}
 
-    String write(long chainId, Address address, String browser) {
+    String write(long chainId, Address address, String browserId) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         Instant end = now.plus(VALID_FOR);
         // Omit https: it is the default, and parsers from before 2024 accept no scheme.
@@ -70,13 +70,13 @@ class SignInMessages {
                         TEXT.formatted(
                                 domain, address.checksummed(), origin, chainId, nonce, now, end);
         return text.apply(
-                HexFormat.of().formatHex(tokens.make(purpose(browser, text.apply("")), end)));
+                HexFormat.of().formatHex(tokens.make(purpose(browserId, text.apply("")), end)));
     }
 
     /**
      * Empty unless we wrote exactly this text for this browser, and it is neither used nor expired.
      */
-    Optional<Challenge> read(String message, String browser) {
+    Optional<Challenge> read(String message, String browserId) {
         Matcher fields = FIELDS.matcher(message);
         if (!fields.matches()) {
             return Optional.empty();
@@ -85,7 +85,7 @@ class SignInMessages {
         String rest =
                 message.substring(0, fields.start("nonce"))
                         + message.substring(fields.end("nonce"));
-        return tokens.isValid(purpose(browser, rest), HexFormat.of().parseHex(nonce))
+        return tokens.isValid(purpose(browserId, rest), HexFormat.of().parseHex(nonce))
                 ? Optional.of(
                         new Challenge(
                                 Long.parseLong(fields.group("chain")),
@@ -99,7 +99,7 @@ class SignInMessages {
         return tokens.use(HexFormat.of().parseHex(challenge.nonce()));
     }
 
-    private static String purpose(String browser, String textWithoutNonce) {
-        return "sign-in with a wallet\n" + browser + "\n" + textWithoutNonce;
+    private static String purpose(String browserId, String textWithoutNonce) {
+        return "sign-in with a wallet\n" + browserId + "\n" + textWithoutNonce;
     }
 }

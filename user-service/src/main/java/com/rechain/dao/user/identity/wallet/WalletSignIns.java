@@ -58,11 +58,11 @@ class WalletSignIns {
         this.metrics = metrics;
     }
 
-    WalletSignInOutcome signIn(WalletSignInRequest request, String browser, Client client) {
+    WalletSignInOutcome signIn(WalletSignInRequest request, String browserId, Client client) {
         byte[] signature = SignatureField.require(request.signature());
         byte[] hash = Signatures.personalHash(request.message());
         WalletSignInOutcome outcome =
-                messages.read(request.message(), browser)
+                messages.read(request.message(), browserId)
                         .map(challenge ->
                                 signIn(challenge, hash, signature, request.locale(), client))
                         .orElseGet(WalletSignIns::closed);
@@ -72,8 +72,8 @@ class WalletSignIns {
             case Refused(Problem problem) ->
                     log.walletSignInFailed(problem.code(), client.address());
         }
-        String counted = outcome instanceof SignedIn ? "wallet-ok" : "wallet-refused";
-        metrics.counter("dao.logins", "outcome", counted).increment();
+        String outcomeTag = outcome instanceof SignedIn ? "wallet-ok" : "wallet-refused";
+        metrics.counter("dao.logins", "outcome", outcomeTag).increment();
         return outcome;
     }
 

@@ -94,9 +94,9 @@ public class Suspensions {
     private void notifyUser(AccountView account, MailNotice notice, Map<String, String> more) {
         account.noticeAddress()
                 .ifPresent(address -> {
-                    Map<String, String> words = new HashMap<>(AccountPlaceholders.of(account));
-                    words.putAll(more);
-                    mails.request(notice, address, account.id(), words);
+                    Map<String, String> placeholders = new HashMap<>(AccountPlaceholders.of(account));
+                    placeholders.putAll(more);
+                    mails.request(notice, address, account.id(), placeholders);
                 });
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Sets the placement of spaces on the start page, and marks an ERC-20 token's official space. */
 @ApplicationScoped
 class ListingService {
-    private static final String OF_TOKEN =
+    private static final String LOCK_SPACES_OF_TOKEN =
             "SELECT id FROM space WHERE token_contract = ? AND token_chain_id = ? FOR UPDATE";
     private static final String OTHER_ORGANISATIONS =
             "SELECT space_id FROM space_listing WHERE placement = 2 AND space_id <> ? FOR UPDATE";
@@ -55,17 +55,17 @@ class ListingService {
     @Transactional
     void set(UUID operatorId, PlatformSpaceView space, ListingRequest request) {
         if (request.official()) {
-            spacesOf(space.token()).forEach(id -> mark(operatorId, id, id.equals(space.id())));
+            spacesOf(space.token()).forEach(id -> setOfficial(operatorId, id, id.equals(space.id())));
         } else {
-            mark(operatorId, space.id(), false);
+            setOfficial(operatorId, space.id(), false);
         }
         if (request.placement() == Placement.ORGANISATION) {
             primary.call(Sql.of(OTHER_ORGANISATIONS).with(space.id())::ids)
-                    .forEach(id -> place(operatorId, id, Placement.BY_SIZE));
+                    .forEach(id -> setPlacement(operatorId, id, Placement.BY_SIZE));
         }
         // Counting the members creates the listing row if the space is new.
         sizes.recount(space.id());
-        place(operatorId, space.id(), request.placement());
+        setPlacement(operatorId, space.id(), request.placement());
         invalidations.afterCommit(List.of(PublicSpaceCache.LIST));
     }
 
@@ -79,16 +79,16 @@ class ListingService {
                                     "token",
                                     "must be false for a space without a token"));
         }
-        return primary.call(Sql.of(OF_TOKEN).with(token.contract(), token.chainId())::ids);
+        return primary.call(Sql.of(LOCK_SPACES_OF_TOKEN).with(token.contract(), token.chainId())::ids);
     }
 
-    private void mark(UUID operatorId, UUID spaceId, boolean official) {
+    private void setOfficial(UUID operatorId, UUID spaceId, boolean official) {
         if (spaces.markOfficial(spaceId, official)) {
             audit(operatorId, spaceId, Map.of("official", String.valueOf(official)));
         }
     }
 
-    private void place(UUID operatorId, UUID spaceId, Placement placement) {
+    private void setPlacement(UUID operatorId, UUID spaceId, Placement placement) {
         Sql update = Sql.of(PLACE).with(placement.level(), spaceId, placement.level());
         if (primary.call(update::update) == 1) {
             audit(operatorId, spaceId, Map.of("placement", placement.name()));

@@ -33,7 +33,7 @@ public class AuditLog {
             INSERT INTO audit_entry (id, kind, actor_id, account_id, space_id, reason, details, recorded_at)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
             """;
-    private static final Instant END = Instant.parse("9000-01-01T00:00:00Z");
+    private static final Instant FAR_FUTURE = Instant.parse("9000-01-01T00:00:00Z");
     private static final TypeReference<Map<String, String>> DETAILS = new TypeReference<>() {};
 
     private final Primary primary;
@@ -93,7 +93,7 @@ public class AuditLog {
     /** A page of the entries that {@code filter} describes, newest first. */
     public Page<AuditEntry> list(AuditFilter filter, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
-        Instant recordedAt = after == null ? END : after.instant(0);
+        Instant recordedAt = after == null ? FAR_FUTURE : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
         Sql select =
                 Sql.of("SELECT * FROM audit_entry")

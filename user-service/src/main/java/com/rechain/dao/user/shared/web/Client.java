@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * @param userAgent the shortened {@code User-Agent} header; empty if there is none
  */
 public record Client(String address, String userAgent) {
-    private static final int MAX_USER_AGENT = 255;
-    private static final int MAX_ADDRESS = 64;
+    private static final int MAX_USER_AGENT_LENGTH = 255;
+    private static final int MAX_ADDRESS_LENGTH = 64;
 
     /** The client of {@code request}. */
     public static Client of(HttpServerRequest request) {
         String address =
                 request.remoteAddress() == null ? "unknown" : request.remoteAddress().hostAddress();
         return new Client(
-                printable(address, MAX_ADDRESS),
-                printable(request.getHeader("User-Agent"), MAX_USER_AGENT));
+                printable(address, MAX_ADDRESS_LENGTH),
+                printable(request.getHeader("User-Agent"), MAX_USER_AGENT_LENGTH));
     }
 
     /** Whether {@code other} has the same IP address and user agent. */

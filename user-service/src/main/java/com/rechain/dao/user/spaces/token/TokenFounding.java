@@ -123,7 +123,7 @@ class TokenFounding implements Founding, ForTokenSpaces {
                         .distinct()
                         .sorted()
                         .toList(),
-                chosen.inRule(),
+                chosen.toRuleDelegation(),
                 leadSeconds);
     }
 }

@@ -74,7 +74,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
      * delegations, so this requests one if a wallet has less than {@code needed}.
      */
     private Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
-        Listing listing = listings.current(rule).orElse(null);
+        Listing listing = listings.newestFromPrimary(rule).orElse(null);
         if (listing == null) {
             return Weight.ZERO;
         }
@@ -84,7 +84,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
                         .map(found -> Address.of(found.address()))
                         .filter(address -> WalletId.of(rule.chainId(), address).equals(accountId));
         BigInteger own =
-                wallet.flatMap(address -> recent.after(listing.block(), rule, address))
+                wallet.flatMap(address -> recent.readIfNewerThan(listing.block(), rule, address))
                         .orElseGet(() -> listings.weight(listing, accountId));
         BigInteger weight =
                 listings.delegate(listing, accountId)
@@ -105,7 +105,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
         if (!isSecret && !isSecretByDefault) {
             return null;
         }
-        Optional<Listing.Totals> totals = listings.current(rule(space)).map(listings::totals);
+        Optional<Listing.Totals> totals = listings.newestFromPrimary(rule(space)).map(listings::totals);
         return totals.orElse(Listing.Totals.NONE).weight().toString();
     }
 
@@ -140,7 +140,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
             return "A secret vote can have at most %d holders. Raise the minimum in the settings of the space, or vote openly."
                     .formatted(SecretLimits.VOTERS);
         }
-        return listings.isTooLong(listing)
+        return listings.hasTooManyHolders(listing)
                 ? "More than a million holders would vote. Raise the minimum in the settings of the space."
                 : null;
     }

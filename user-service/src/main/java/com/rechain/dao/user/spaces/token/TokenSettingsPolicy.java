@@ -102,13 +102,13 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
      * can still correct them.
      */
     private Optional<String> lockout(TokenRule rule, boolean onlyByProposal) {
-        Listing listing = listings.current(rule).orElse(null);
+        Listing listing = listings.newestFromPrimary(rule).orElse(null);
         if (listing == null) {
             return onlyByProposal
                     ? Optional.of("Wait until the holders of the token are found.")
                     : Optional.empty();
         }
-        if (onlyByProposal && listings.isTooLong(listing)) {
+        if (onlyByProposal && listings.hasTooManyHolders(listing)) {
             return Optional.of("More than a million holders would vote. Raise the minimum.");
         }
         return listings.totals(listing).holders() == 0
@@ -123,7 +123,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
             return hasMember.test(BigInteger.ZERO);
         }
         BigInteger largest =
-                listings.current(token(settings).rule())
+                listings.newestFromPrimary(token(settings).rule())
                         .map(this::maxWeight)
                         .orElse(BigInteger.ZERO);
         return largest.compareTo(new BigInteger(settings.proposing().threshold())) >= 0;

@@ -248,7 +248,7 @@ class VoteReadingIT {
                         TokenRule.Delegation.TOKEN,
                         0);
         List<JsonNode> entries = TokenApi.electorate(rule, start, 7);
-        Listing stored = listings.current(rule).orElseThrow();
+        Listing stored = listings.newestFromPrimary(rule).orElseThrow();
         // A reading of this size is added up in many ranges.
         Listing large = new Listing(stored.readingId(), stored.block(), 1_200_000, rule);
         Map<String, Integer> received =
@@ -272,7 +272,7 @@ class VoteReadingIT {
                                                 .sum()),
                                 BigInteger.TWO,
                                 BigInteger.valueOf(14)));
-        assertThat(listings.isTooLong(large)).isFalse();
+        assertThat(listings.hasTooManyHolders(large)).isFalse();
         assertThat(listings.ranking(large))
                 .isEqualTo(listings.ranking(stored))
                 .hasSize(5)

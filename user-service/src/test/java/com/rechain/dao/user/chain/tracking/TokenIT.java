@@ -158,7 +158,7 @@ class TokenIT {
     void lookupsAreLimitedForAnAccountAndForAllTogether() {
         Chain own = TestChains.anvilAs(LocalChain.ID).all().getFirst();
         UUID account = Ids.next();
-        for (int i = 0; i < TokenLookup.PER_ACCOUNT; i++) {
+        for (int i = 0; i < TokenLookup.LOOKUPS_PER_ACCOUNT; i++) {
             assertThatThrownBy(() -> lookUp(own, account)).hasMessageContaining("no contract");
         }
 

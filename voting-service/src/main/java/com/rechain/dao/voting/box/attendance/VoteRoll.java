@@ -120,9 +120,9 @@ public record VoteRoll(
 
     /** Counts members who were checked in or voted, and the members they represent. */
     public Attendance attendance(Journal journal, BoxStatus status) {
-        Set<UUID> all = new HashSet<>(checkedInDuring(box, status, journal));
-        voted.forEach(voterId -> all.add(castBy.getOrDefault(voterId, voterId)));
-        return Attendance.of(own, flows, all);
+        Set<UUID> present = new HashSet<>(checkedInDuring(box, status, journal));
+        voted.forEach(voterId -> present.add(castBy.getOrDefault(voterId, voterId)));
+        return Attendance.of(own, flows, present);
     }
 
     /** The number of members who have voted, in person or by proxy. */

@@ -43,14 +43,14 @@ public final class TallyRows {
             WHERE proposal_id = ? AND weight > 0\
             """;
     // Ballots per statement. Counting a million at once would always exceed the driver's timeout.
-    private static final int PART = 100_000;
+    private static final int BALLOTS_PER_STATEMENT = 100_000;
     private static final String END_OF_PART =
             """
             SELECT voter_id FROM ballot FORCE INDEX (PRIMARY)
             WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT 1 OFFSET ?\
             """;
 
-    private static final String LAST =
+    private static final String LATEST_CAST_AT =
             "SELECT cast_at FROM ballot WHERE proposal_id = ? ORDER BY cast_at DESC LIMIT 1";
 
     private TallyRows() {}
@@ -69,7 +69,7 @@ public final class TallyRows {
     /** Counts all current ballots again. Ballots without weight are not counted. */
     public static Tally recount(Connection connection, Box box) throws SQLException {
         if (!box.rules().isSecret()) {
-            return recount(connection, box, PART);
+            return recount(connection, box, BALLOTS_PER_STATEMENT);
         }
         Tally turnout = box.emptyTally();
         add(
@@ -112,7 +112,7 @@ public final class TallyRows {
      */
     public static Optional<Instant> lastFirstCast(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(LAST).with(proposalId).first(connection, row -> Columns.instant(row, 1));
+        return Sql.of(LATEST_CAST_AT).with(proposalId).first(connection, row -> Columns.instant(row, 1));
     }
 
     /** Adds the change of a counter to a tally. */

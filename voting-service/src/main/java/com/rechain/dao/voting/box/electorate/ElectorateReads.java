@@ -96,7 +96,7 @@ public class ElectorateReads {
     /** Whether a member has delegated their entire weight directly to this proxy holder. */
     public boolean holdsAllOf(UUID proposalId, UUID holderId, UUID giverId) {
         return reads.read(
-                connection -> FlowRows.isWhole(connection, proposalId, giverId, holderId));
+                connection -> FlowRows.delegatesEntireWeight(connection, proposalId, giverId, holderId));
     }
 
     public boolean isVoter(UUID proposalId, UUID userId) {

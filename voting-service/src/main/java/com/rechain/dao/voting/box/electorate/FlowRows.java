@@ -11,14 +11,14 @@ import java.util.UUID;
 
 /** Reads the flows of a vote: amounts of delegated weight, each from its owner to a delegate. */
 final class FlowRows {
-    private static final String SHOWN =
+    private static final String FLOWS_OF_VOTER =
             """
             SELECT flow_no, owner_id, amount, path, overridden_by, owner_address FROM electorate_flow
             WHERE proposal_id = ? AND %s = ? AND flow_no > ? ORDER BY flow_no LIMIT ?\
             """;
 
     // Meeting votes have no chains of delegation, so a flow's target is its only hop.
-    private static final String WHOLE =
+    private static final String FLOW_OF_ENTIRE_WEIGHT =
 """
 SELECT flow.flow_no FROM electorate_flow flow
 JOIN electorate_entry entry ON entry.proposal_id = flow.proposal_id AND entry.voter_id = flow.owner_id
@@ -28,9 +28,9 @@ AND flow.amount = entry.own_weight + entry.received_weight\
 
     private FlowRows() {}
 
-    static boolean isWhole(Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
+    static boolean delegatesEntireWeight(Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
             throws SQLException {
-        return Sql.of(WHOLE)
+        return Sql.of(FLOW_OF_ENTIRE_WEIGHT)
                 .with(proposalId, ownerId, targetId)
                 .first(connection, row -> row.getInt(1))
                 .isPresent();
@@ -49,7 +49,7 @@ AND flow.amount = entry.own_weight + entry.received_weight\
 
     private static List<FlowView> select(Connection connection, String column, FlowQuery query)
             throws SQLException {
-        return Sql.of(SHOWN.formatted(column))
+        return Sql.of(FLOWS_OF_VOTER.formatted(column))
                 .with(query.proposalId(), query.voterId(), query.after(), query.limit())
                 .list(
                         connection,

@@ -38,8 +38,8 @@ public class ProposalEventHandler implements EventHandler {
     private final PublicationOrder order;
     private final Invalidations invalidations;
     private final EventPayloads payloads;
-    private final Counter refused;
-    private final jakarta.enterprise.event.Event<BoxPublished> boxes;
+    private final Counter refusedCounter;
+    private final jakarta.enterprise.event.Event<BoxPublished> publishedEvents;
 
     ProposalEventHandler(
             Primary primary,
@@ -47,13 +47,13 @@ public class ProposalEventHandler implements EventHandler {
             Invalidations invalidations,
             EventPayloads payloads,
             MeterRegistry metrics,
-            jakarta.enterprise.event.Event<BoxPublished> boxes) {
-        this.boxes = boxes;
+            jakarta.enterprise.event.Event<BoxPublished> publishedEvents) {
+        this.publishedEvents = publishedEvents;
         this.primary = primary;
         this.order = order;
         this.invalidations = invalidations;
         this.payloads = payloads;
-        refused = metrics.counter("dao.boxes.refused");
+        refusedCounter = metrics.counter("dao.boxes.refused");
     }
 
     @Override
@@ -83,16 +83,16 @@ public class ProposalEventHandler implements EventHandler {
             ProposalPublished published = payloads.read(event, ProposalPublished.class);
             Box box = box(published);
             primary.call(connection -> BoxCreation.store(connection, box, published));
-            boxes.fire(new BoxPublished(box, published.weightDecimals()));
+            publishedEvents.fire(new BoxPublished(box, published.weightDecimals()));
         } else if (event.type().equals(VETOED)) {
             UUID proposalId = payloads.read(event, ProposalVetoed.class).proposalId();
-            primary.call(c -> StopRows.mark(c, proposalId, "VETOED"));
+            primary.call(c -> StopRows.markStopped(c, proposalId, "VETOED"));
         } else {
             ProposalCanceled canceled = payloads.read(event, ProposalCanceled.class);
             UUID proposalId = canceled.proposalId();
             primary.call(connection ->
                     BoxCancellation.cancel(connection, proposalId, canceled.canceledBy()));
-            primary.call(c -> StopRows.mark(c, proposalId, "CANCELED"));
+            primary.call(c -> StopRows.markStopped(c, proposalId, "CANCELED"));
             invalidations.afterCommit(List.of(VoteChanges.tag(proposalId)));
         }
     }
@@ -101,7 +101,7 @@ public class ProposalEventHandler implements EventHandler {
         return switch (BoxCreation.check(published)) {
             case Parsed.Accepted<Box>(Box box) -> box;
             case Parsed.Refused<Box>(var faults) -> {
-                refused.increment();
+                refusedCounter.increment();
                 throw new PoisonEventException(faults.getFirst().message());
             }
         };

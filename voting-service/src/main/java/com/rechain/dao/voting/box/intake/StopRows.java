@@ -12,7 +12,7 @@ final class StopRows {
 
     private StopRows() {}
 
-    static int mark(Connection connection, UUID proposalId, String state) throws SQLException {
+    static int markStopped(Connection connection, UUID proposalId, String state) throws SQLException {
         return Sql.of(MARK).with(state, proposalId).update(connection);
     }
 }

@@ -14,9 +14,9 @@ public final class PerKind<T> {
     public PerKind(Instance<T> beans, T ordinary) {
         this.ordinary = ordinary;
         for (Instance.Handle<T> bean : beans.handles()) {
-            ForKind mark = bean.getBean().getBeanClass().getAnnotation(ForKind.class);
-            if (mark != null) {
-                byKind.put(mark.value(), bean.get());
+            ForKind forKind = bean.getBean().getBeanClass().getAnnotation(ForKind.class);
+            if (forKind != null) {
+                byKind.put(forKind.value(), bean.get());
             }
         }
     }

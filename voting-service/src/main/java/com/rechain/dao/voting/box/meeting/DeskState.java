@@ -27,7 +27,7 @@ public final class DeskState {
     /**
      * Members are hashed into this many buckets, so a new entry makes only a few clients reload.
      */
-    private static final int MARKS = 64;
+    private static final int BUCKETS = 64;
 
     public static final DeskState EMPTY = new DeskState(List.of());
 
@@ -37,7 +37,7 @@ public final class DeskState {
     private final Journal journal;
     private final Set<UUID> present;
     private final Map<UUID, UUID> holders;
-    private final Map<UUID, JournalEntry> inForce = new HashMap<>();
+    private final Map<UUID, JournalEntry> proxiesInForce = new HashMap<>();
     private final Map<UUID, JournalEntry> waiting = new HashMap<>();
     private final Map<Integer, JournalEntry> corrections = new LinkedHashMap<>();
 
@@ -92,7 +92,7 @@ public final class DeskState {
         if (entry.isProxy() && entry.isPending()) {
             waiting.put(member, entry);
         } else if (entry.isProxy() && entry.holderId().equals(holders.get(member))) {
-            inForce.put(member, entry);
+            proxiesInForce.put(member, entry);
         }
     }
 
@@ -150,7 +150,7 @@ public final class DeskState {
 
     /** The proxies that are in force or await confirmation, in the order of entry. */
     public List<JournalEntry> proxies() {
-        return Stream.concat(inForce.values().stream(), waiting.values().stream())
+        return Stream.concat(proxiesInForce.values().stream(), waiting.values().stream())
                 .sorted(Comparator.comparingInt(JournalEntry::number))
                 .toList();
     }
@@ -160,27 +160,27 @@ public final class DeskState {
      * party to a member's proxy. A client reloads when its number changes.
      */
     public List<Integer> marks() {
-        int[] marks = new int[MARKS];
-        Map<UUID, Set<Integer>> concerned = new HashMap<>();
+        int[] marks = new int[BUCKETS];
+        Map<UUID, Set<Integer>> bucketsByMember = new HashMap<>();
         for (JournalEntry entry : entries) {
-            Set<Integer> touched = concerned.computeIfAbsent(entry.memberId(), DeskState::ownMark);
+            Set<Integer> touched = bucketsByMember.computeIfAbsent(entry.memberId(), DeskState::ownBucket);
             if (entry.isProxy()) {
-                touched.add(markOf(entry.holderId()));
-                concerned
-                        .computeIfAbsent(entry.holderId(), DeskState::ownMark)
-                        .add(markOf(entry.memberId()));
+                touched.add(bucketOf(entry.holderId()));
+                bucketsByMember
+                        .computeIfAbsent(entry.holderId(), DeskState::ownBucket)
+                        .add(bucketOf(entry.memberId()));
             }
             touched.forEach(mark -> marks[mark] = entry.number());
         }
         return Arrays.stream(marks).boxed().toList();
     }
 
-    private static Set<Integer> ownMark(UUID memberId) {
-        return new HashSet<>(Set.of(markOf(memberId)));
+    private static Set<Integer> ownBucket(UUID memberId) {
+        return new HashSet<>(Set.of(bucketOf(memberId)));
     }
 
     /** The member's bucket: an index into {@link #marks}. */
-    public static int markOf(UUID memberId) {
-        return Math.floorMod(memberId.hashCode(), MARKS);
+    public static int bucketOf(UUID memberId) {
+        return Math.floorMod(memberId.hashCode(), BUCKETS);
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param desk the log of check-ins and proxies, with the current attendance
  */
 public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState desk) {
-    private static final Duration DOORS_OPEN = Duration.ofHours(1);
+    private static final Duration CHECK_IN_BEFORE_START = Duration.ofHours(1);
 
     public UUID id() {
         return meeting.id();
@@ -51,7 +51,7 @@ public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState de
                 subjectId != null
                         || meeting.votes().stream()
                                 .anyMatch(vote -> vote.openedAt().isAfter(postponedAt))
-                        || !now.isBefore(details.startsAt().minus(DOORS_OPEN));
+                        || !now.isBefore(details.startsAt().minus(CHECK_IN_BEFORE_START));
         return hasBegun
                 && meeting.state() == MeetingState.NOTICED
                 && (details.form() == MeetingForm.ONLINE || details.form() == MeetingForm.HYBRID);

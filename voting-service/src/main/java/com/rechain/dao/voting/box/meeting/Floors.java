@@ -135,7 +135,7 @@ public class Floors {
     }
 
     /** Sets the item or amendment under discussion; null clears it. */
-    public void show(UUID meetingId, @Nullable UUID subjectId) {
+    public void setSubject(UUID meetingId, @Nullable UUID subjectId) {
         primary.call(connection -> MeetingRows.setSubject(connection, meetingId, subjectId));
         invalidations.now(List.of(tag(meetingId)));
     }
@@ -176,8 +176,8 @@ public class Floors {
         return floor;
     }
 
-    private Versioned<Optional<FloorState>> load(UUID meetingId, long required) {
-        long version = time.earliestAfter(required);
+    private Versioned<Optional<FloorState>> load(UUID meetingId, long requiredMicros) {
+        long version = time.earliestAfter(requiredMicros);
         Optional<FloorState> floor = read(meetingId);
         return new Versioned<>(floor.isPresent() ? version : Loader.NOT_TO_BE_KEPT, floor);
     }

@@ -59,7 +59,7 @@ public record JournalEntry(
     }
 
     /** The line for an entry that undoes this one: a copy with a new time and author. */
-    public JournalLine repeated(Instant at, UUID by, @Nullable UUID confirmedBy) {
+    public JournalLine undoLine(Instant at, UUID by, @Nullable UUID confirmedBy) {
         return new JournalLine(
                 line.kind(), line.memberId(), line.holderId(), at, line.heldAt(), by, confirmedBy);
     }

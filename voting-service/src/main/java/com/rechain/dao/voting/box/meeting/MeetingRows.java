@@ -16,14 +16,14 @@ final class MeetingRows {
     private static final String HEAD =
             "SELECT version, announced_version, logged_steps, journal_entries, subject_id FROM meeting WHERE meeting_id = ?";
     private static final String DOCUMENT = "SELECT document FROM meeting WHERE meeting_id = ?";
-    private static final String RESERVE =
+    private static final String INSERT_IF_MISSING =
             "INSERT INTO meeting (meeting_id, document) VALUES (?, '') ON DUPLICATE KEY UPDATE version = version";
     private static final String REPLACE =
             "UPDATE meeting SET version = ?, logged_steps = ?, document = ? WHERE meeting_id = ?";
     private static final String ANNOUNCE =
             "UPDATE meeting SET announced_version = GREATEST(announced_version, ?) WHERE meeting_id = ?";
-    private static final String SHOW = "UPDATE meeting SET subject_id = ? WHERE meeting_id = ?";
-    private static final String COUNT =
+    private static final String SET_SUBJECT = "UPDATE meeting SET subject_id = ? WHERE meeting_id = ?";
+    private static final String SET_ENTRY_COUNT =
             "UPDATE meeting SET journal_entries = ? WHERE meeting_id = ?";
 
     private MeetingRows() {}
@@ -53,7 +53,7 @@ final class MeetingRows {
 
     /** Locks the row. A new row has version 0, and the transaction must fill it in. */
     static Head lockOrCreate(Connection connection, UUID meetingId) throws SQLException {
-        Sql.of(RESERVE).with(meetingId).update(connection);
+        Sql.of(INSERT_IF_MISSING).with(meetingId).update(connection);
         return lock(connection, meetingId);
     }
 
@@ -78,12 +78,12 @@ final class MeetingRows {
 
     static int setSubject(Connection connection, UUID meetingId, @Nullable UUID subjectId)
             throws SQLException {
-        return Sql.of(SHOW).with(subjectId, meetingId).update(connection);
+        return Sql.of(SET_SUBJECT).with(subjectId, meetingId).update(connection);
     }
 
     static void setEntryCount(Connection connection, UUID meetingId, int entries)
             throws SQLException {
-        Sql.of(COUNT).with(entries, meetingId).update(connection);
+        Sql.of(SET_ENTRY_COUNT).with(entries, meetingId).update(connection);
     }
 
     private static Head read(ResultSet row) throws SQLException {

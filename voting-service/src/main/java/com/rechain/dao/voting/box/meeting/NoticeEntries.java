@@ -49,7 +49,7 @@ public final class NoticeEntries {
         Instant at = Collections.min(List.of(notice.at(), copy.details().startsAt()));
         MeetingOrigin from = Objects.requireNonNull(copy.origin());
         Integer limit = copy.details().proxyLimit();
-        Map<UUID, Integer> held = new HashMap<>();
+        Map<UUID, Integer> proxiesPerHolder = new HashMap<>();
         List<JournalEntry> entries = new ArrayList<>();
         for (JournalEntry proxy : origin.proxies()) {
             ElectorateApi.RegisterEntry giver = members.get(proxy.memberId());
@@ -60,7 +60,7 @@ public final class NoticeEntries {
                             && members.containsKey(proxy.holderId())
                             && !origin.holders().containsKey(proxy.holderId());
             if (isValid
-                    && (limit == null || held.merge(proxy.holderId(), 1, Integer::sum) <= limit)) {
+                    && (limit == null || proxiesPerHolder.merge(proxy.holderId(), 1, Integer::sum) <= limit)) {
                 JournalLine line =
                         new JournalLine(
                                 JournalLine.Kind.PROXY,
@@ -107,7 +107,7 @@ public final class NoticeEntries {
                         new JournalEntry(
                                 desk.size() + entries.size() + 1,
                                 entry.isPending(),
-                                entry.repeated(step.at(), Objects.requireNonNull(step.by()), null),
+                                entry.undoLine(step.at(), Objects.requireNonNull(step.by()), null),
                                 entry.correction(),
                                 entry.number(),
                                 true,

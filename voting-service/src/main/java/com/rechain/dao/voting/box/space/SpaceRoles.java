@@ -35,11 +35,11 @@ public class SpaceRoles {
                     Optional.of(
                             PlatformProblem.NOT_FOUND.with(
                                     "There is no such space, or you are no member of it."));
-            case Membership.Unknown _ -> Optional.of(unknown());
+            case Membership.Unknown _ -> Optional.of(membershipUnavailable());
         };
     }
 
-    public static Problem unknown() {
+    public static Problem membershipUnavailable() {
         return PlatformProblem.UNAVAILABLE
                 .with("Memberships cannot be checked at the moment. Try again.")
                 .retryAfter(Duration.ofSeconds(1));

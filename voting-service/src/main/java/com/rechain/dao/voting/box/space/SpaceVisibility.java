@@ -30,7 +30,7 @@ public class SpaceVisibility {
     // Short, because a lost invalidation exposes a newly private space for this long.
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final long MAX_BYTES = 4_000_000;
-    private static final int WARMED = 200;
+    private static final int SPACES_TO_PRELOAD = 200;
     private static final Codec<Boolean> CODEC =
             new Codec<>(secret -> new byte[] {(byte) (secret ? 1 : 0)}, stored -> stored[0] != 0);
 
@@ -53,7 +53,7 @@ public class SpaceVisibility {
                                 .purgingAtTheEdge(SPACE)
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(SPACES_TO_PRELOAD)
                                 .build());
     }
 
@@ -66,17 +66,17 @@ public class SpaceVisibility {
         return cache.get(spaceId).orElse(true);
     }
 
-    private Versioned<Optional<Boolean>> load(UUID spaceId, long required) {
+    private Versioned<Optional<Boolean>> load(UUID spaceId, long requiredMicros) {
         Versioned<Optional<String>> known =
-                replica.read(required, connection -> find(connection, spaceId));
+                replica.read(requiredMicros, connection -> find(connection, spaceId));
         // If the event has not arrived yet, user-service is asked.
-        Optional<String> visibility = known.value().or(() -> ask(spaceId));
+        Optional<String> visibility = known.value().or(() -> fetchFromUserService(spaceId));
         return new Versioned<>(
                 visibility.isPresent() ? known.version() : Loader.NOT_TO_BE_KEPT,
                 visibility.map(PRIVATE::equals));
     }
 
-    private Optional<String> ask(UUID spaceId) {
+    private Optional<String> fetchFromUserService(UUID spaceId) {
         return users.space(spaceId) instanceof SpaceLookup.Known space
                 ? Optional.of(space.visibility())
                 : Optional.empty();

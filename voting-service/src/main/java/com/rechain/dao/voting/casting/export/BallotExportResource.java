@@ -39,12 +39,12 @@ import org.jspecify.annotations.Nullable;
 @Problems("not-found: no such proposal, or you may not see it")
 @Problems("result-sealed: hidden until voting closes")
 public class BallotExportResource {
-    private static final String NAMES =
+    private static final String NAMES_DESCRIPTION =
             "Whether the last column has the present names of the voters. By default true for XLSX and false for CSV.";
 
     private final BoxAccess access;
     private final TitleLookup titles;
-    private final HiddenTallyCheck sealCheck;
+    private final HiddenTallyCheck hiddenTallyCheck;
     private final BallotTables ballots;
     private final TableDownloads downloads;
     private final CurrentCaller caller;
@@ -52,13 +52,13 @@ public class BallotExportResource {
     BallotExportResource(
             BoxAccess access,
             TitleLookup titles,
-            HiddenTallyCheck sealCheck,
+            HiddenTallyCheck hiddenTallyCheck,
             BallotTables ballots,
             TableDownloads downloads,
             CurrentCaller caller) {
         this.access = access;
         this.titles = titles;
-        this.sealCheck = sealCheck;
+        this.hiddenTallyCheck = hiddenTallyCheck;
         this.ballots = ballots;
         this.downloads = downloads;
         this.caller = caller;
@@ -91,7 +91,7 @@ public class BallotExportResource {
                                             enumeration = {"csv", "xlsx"},
                                             defaultValue = "csv"))
                     @Nullable String format,
-            @QueryParam("names") @Parameter(description = NAMES) @Nullable Boolean names) {
+            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION) @Nullable Boolean names) {
         TableFormat wanted = TableFormat.of(format);
         return whenVisible(
                 proposalId,
@@ -128,7 +128,7 @@ public class BallotExportResource {
                                             enumeration = {"csv", "xlsx"},
                                             defaultValue = "csv"))
                     @Nullable String format,
-            @QueryParam("names") @Parameter(description = NAMES) @Nullable Boolean names) {
+            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION) @Nullable Boolean names) {
         TableFormat wanted = TableFormat.of(format);
         return whenVisible(
                 proposalId,
@@ -147,7 +147,7 @@ public class BallotExportResource {
         if (box.isEmpty()) {
             return CacheableResponses.noProposal();
         }
-        return sealCheck
+        return hiddenTallyCheck
                 .refusalOfBallots(box.get())
                 .map(ProblemResponses::of)
                 .orElseGet(() -> answer.apply(ballots.of(box.get(), withNames)));

@@ -122,12 +122,12 @@ public class BallotTables {
         do {
             page = page(box.proposalId(), last);
             Map<UUID, String> names = withNames ? names(page) : Map.of();
-            Map<String, String> words = new HashMap<>();
+            Map<String, String> choiceTexts = new HashMap<>();
             for (Ballot ballot : page) {
                 List<@Nullable Object> cells =
                         cells(
                                 ballot,
-                                words.computeIfAbsent(
+                                choiceTexts.computeIfAbsent(
                                         ballot.choice(), choice -> ChoiceText.of(box, choice)),
                                 scale);
                 kind.addWalletCell(cells, ballot.address());

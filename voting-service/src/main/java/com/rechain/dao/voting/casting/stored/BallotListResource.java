@@ -39,17 +39,17 @@ import org.jspecify.annotations.Nullable;
 @Problems("malformed-request: limit or cursor")
 public class BallotListResource {
     private final BoxAccess access;
-    private final HiddenTallyCheck sealCheck;
+    private final HiddenTallyCheck hiddenTallyCheck;
     private final BallotReads ballots;
     private final CurrentCaller caller;
 
     BallotListResource(
             BoxAccess access,
-            HiddenTallyCheck sealCheck,
+            HiddenTallyCheck hiddenTallyCheck,
             BallotReads ballots,
             CurrentCaller caller) {
         this.access = access;
-        this.sealCheck = sealCheck;
+        this.hiddenTallyCheck = hiddenTallyCheck;
         this.ballots = ballots;
         this.caller = caller;
     }
@@ -85,7 +85,7 @@ public class BallotListResource {
         if (box.isEmpty()) {
             return CacheableResponses.noProposal();
         }
-        return sealCheck
+        return hiddenTallyCheck
                 .refusalOfBallots(box.get())
                 .map(ProblemResponses::of)
                 .orElseGet(() -> page(box.get(), largestFirst, size, cursor));

@@ -94,7 +94,7 @@ public class BallotStatusReads {
         }
         // The replica has no entry for the voter. That is final unless the vote may have just
         // opened or the voter may be an invitee; then ask the primary.
-        boolean isFinal =
+        boolean isCertainlyNoVoter =
                 read.map(Read::row)
                         .filter(row ->
                                 row.isReady()
@@ -102,7 +102,7 @@ public class BallotStatusReads {
                                         : row.isUnsealed()
                                                 || clock.instant().isBefore(box.startsAt()))
                         .isPresent();
-        return isFinal ? NO_VOTER : onPrimary(box, voterId);
+        return isCertainlyNoVoter ? NO_VOTER : onPrimary(box, voterId);
     }
 
     private BallotStatus onPrimary(Box box, UUID voterId) {

@@ -51,7 +51,7 @@ public class ArchiveResource {
     private final BoxAccess boxes;
     private final PrimaryFirstReads reads;
     private final VoteArchives archives;
-    private final MissingResultProblems missing;
+    private final MissingResultProblems missingResultProblems;
     private final TitleLookup titles;
     private final ArchiveTitles names;
     private final AuditAccess auditors;
@@ -61,7 +61,7 @@ public class ArchiveResource {
             BoxAccess boxes,
             PrimaryFirstReads reads,
             VoteArchives archives,
-            MissingResultProblems missing,
+            MissingResultProblems missingResultProblems,
             TitleLookup titles,
             ArchiveTitles names,
             AuditAccess auditors,
@@ -71,7 +71,7 @@ public class ArchiveResource {
         this.boxes = boxes;
         this.reads = reads;
         this.archives = archives;
-        this.missing = missing;
+        this.missingResultProblems = missingResultProblems;
         this.titles = titles;
         this.caller = caller;
     }
@@ -125,7 +125,7 @@ public class ArchiveResource {
                                         result.document(),
                                         VoteRecord.Kind.RESULT),
                                 since))
-                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+                .orElseGet(() -> ProblemResponses.of(missingResultProblems.why(box.get())));
     }
 
     @GET

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class ArchiveTitles {
     /** Leaves room for the title in the 55 characters of a download's name. */
-    private static final int MAX_SPACE = 25;
+    private static final int MAX_SPACE_NAME_LENGTH = 25;
 
     private final UserServiceClient users;
 
@@ -24,7 +24,7 @@ public class ArchiveTitles {
         if (!(users.space(spaceId) instanceof SpaceLookup.Known space)) {
             return title;
         }
-        int[] letters = space.name().codePoints().limit(MAX_SPACE).toArray();
+        int[] letters = space.name().codePoints().limit(MAX_SPACE_NAME_LENGTH).toArray();
         return new String(letters, 0, letters.length)
                 + " - "
                 + Objects.requireNonNullElse(title, "");

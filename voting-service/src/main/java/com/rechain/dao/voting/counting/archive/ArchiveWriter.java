@@ -25,11 +25,11 @@ public record ArchiveWriter(VoteArchives.Content content, ArchiveZip zip) {
         zip.begin(ArchiveFile.FLOWS);
         zip.writeLines(-1, ArchiveRows::flows);
         zip.begin(ArchiveFile.BALLOTS);
-        int page = content.box().kind().archivePageSize();
+        int pageSize = content.box().kind().archivePageSize();
         zip.writeLines(
                 Ids.BEFORE_ALL,
-                page,
-                (connection, id, after) -> ArchiveRows.ballots(connection, id, after, page));
+                pageSize,
+                (connection, id, after) -> ArchiveRows.ballots(connection, id, after, pageSize));
         if (content.box().rules().isSecret()) {
             writeElection();
         }

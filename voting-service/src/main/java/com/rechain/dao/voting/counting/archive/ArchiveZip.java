@@ -122,7 +122,7 @@ public final class ArchiveZip {
                 entry -> {
                     println(entry.key() + " " + entry.text());
                     positions.add(entry.key());
-                    hashes.add(startOf(entry.text()));
+                    hashes.add(hashPrefix(entry.text()));
                     Optional.ofNullable(records.get(entry.text())).ifPresent(logged::add);
                 });
         begin(ArchiveFile.INCLUSION);
@@ -134,7 +134,7 @@ public final class ArchiveZip {
                 ArchiveRows.Revision.BEFORE_ALL,
                 ArchiveRows::labels,
                 label -> {
-                    if (Arrays.binarySearch(inLog, startOf(Sha256.hex(label.text()))) >= 0) {
+                    if (Arrays.binarySearch(inLog, hashPrefix(Sha256.hex(label.text()))) >= 0) {
                         println(label.text());
                     }
                 });
@@ -142,7 +142,7 @@ public final class ArchiveZip {
     }
 
     /** The first 64 bits of a hash, so that a million hashes take little memory. */
-    private static long startOf(String hash) {
+    private static long hashPrefix(String hash) {
         return HexFormat.fromHexDigitsToLong(hash, 0, 16);
     }
 

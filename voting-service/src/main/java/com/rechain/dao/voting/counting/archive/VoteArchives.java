@@ -116,7 +116,7 @@ public class VoteArchives {
                                         .read(
                                                 0,
                                                 connection ->
-                                                        sizeWith(
+                                                        minLogSizeIncluding(
                                                                 connection,
                                                                 one.getKey(),
                                                                 one.getValue()))
@@ -135,7 +135,7 @@ public class VoteArchives {
      * The smallest log size that includes a record; 0 if it predates the log, and the maximum if it
      * has no position yet.
      */
-    private static long sizeWith(Connection connection, UUID proposalId, VoteRecord.Kind kind)
+    private static long minLogSizeIncluding(Connection connection, UUID proposalId, VoteRecord.Kind kind)
             throws SQLException {
         Optional<LogEntry> entry = LogRecordRows.find(connection, proposalId, kind);
         return entry.isEmpty()

@@ -14,12 +14,12 @@ import java.util.function.BooleanSupplier;
 @ApplicationScoped
 public class ClosingScheduler {
     private final VoteCloser closer;
-    private final BooleanSupplier isDue;
-    private final BooleanSupplier isOverdue;
+    private final BooleanSupplier hasEndedVotes;
+    private final BooleanSupplier hasOverduePaperBallots;
 
     ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
-        isDue = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
-        isOverdue = work.watch("sheets", now -> List.of(SheetRows.overdue(now)));
+        hasEndedVotes = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
+        hasOverduePaperBallots = work.watch("sheets", now -> List.of(SheetRows.overdue(now)));
         this.closer = closer;
     }
 
@@ -29,10 +29,10 @@ public class ClosingScheduler {
             concurrentExecution = ConcurrentExecution.SKIP)
     @RunOnVirtualThread
     void closeDue() {
-        if (isDue.getAsBoolean()) {
+        if (hasEndedVotes.getAsBoolean()) {
             closer.closeDue();
         }
-        if (isOverdue.getAsBoolean()) {
+        if (hasOverduePaperBallots.getAsBoolean()) {
             closer.cancelOverdue();
         }
     }

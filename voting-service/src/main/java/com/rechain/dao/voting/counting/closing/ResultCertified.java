@@ -27,11 +27,11 @@ record ResultCertified(
         Instant certifiedAt) {
     static final String TYPE = "result.certified.v1";
 
-    private static final int LARGEST = 500_000;
-    private static final List<String> TRACE = List.of("rounds", "pairs", "paths", "spending");
+    private static final int MAX_DOCUMENT_LENGTH = 500_000;
+    private static final List<String> DETAIL_FIELDS = List.of("rounds", "pairs", "paths", "spending");
 
     static ResultCertified of(StoredResult row, UUID spaceId) {
-        boolean abridged = row.document().length() > LARGEST;
+        boolean abridged = row.document().length() > MAX_DOCUMENT_LENGTH;
         return new ResultCertified(
                 row.proposalId(),
                 spaceId,
@@ -44,6 +44,6 @@ record ResultCertified(
 
     private static String abridge(String document) {
         ObjectNode result = (ObjectNode) StrictJson.parse(document).orElseThrow();
-        return CanonicalJson.text(result.without(TRACE));
+        return CanonicalJson.text(result.without(DETAIL_FIELDS));
     }
 }

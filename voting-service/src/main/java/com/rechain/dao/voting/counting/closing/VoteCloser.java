@@ -176,7 +176,7 @@ public class VoteCloser {
         UrnCount count = UrnCount.find(connection, box);
         if (!count.fits()
                 || !recount.counters().equals(TallyRows.running(connection, box).counters())) {
-            return hold(connection, proposalId);
+            return markHeld(connection, proposalId);
         }
         return box.rules().isSecret()
                 ? startDecryption(connection, box)
@@ -198,7 +198,7 @@ public class VoteCloser {
         return moved;
     }
 
-    private boolean hold(Connection connection, UUID proposalId) throws SQLException {
+    private boolean markHeld(Connection connection, UUID proposalId) throws SQLException {
         BoxRows.move(connection, proposalId, BoxState.TALLYING, BoxState.HELD);
         mismatches.increment();
         LOG.errorf(

@@ -33,7 +33,7 @@ final class TieBreaks {
      */
     static @Nullable TieBreak inRound(JsonNode rounds, int round) {
         TieBreak named = in(rounds.path(round));
-        return named == TieBreak.EARLIER_ROUNDS && isLevelInAll(rounds, round)
+        return named == TieBreak.EARLIER_ROUNDS && isTiedInAllRounds(rounds, round)
                 ? TieBreak.LISTED
                 : named;
     }
@@ -41,7 +41,7 @@ final class TieBreaks {
     /**
      * Whether the option that was picked had the same weight as another one in all rounds so far.
      */
-    private static boolean isLevelInAll(JsonNode rounds, int round) {
+    private static boolean isTiedInAllRounds(JsonNode rounds, int round) {
         JsonNode last = rounds.path(round);
         int picked =
                 last.has("transfer")
@@ -49,10 +49,10 @@ final class TieBreaks {
                         : last.at("/eliminated/0").asInt();
         return stream(last.path("standing"))
                 .map(standing -> standing.path("choice").asInt())
-                .anyMatch(other -> other != picked && isLevelUpTo(rounds, round, picked, other));
+                .anyMatch(other -> other != picked && isTiedUpTo(rounds, round, picked, other));
     }
 
-    private static boolean isLevelUpTo(JsonNode rounds, int last, int option, int other) {
+    private static boolean isTiedUpTo(JsonNode rounds, int last, int option, int other) {
         for (int i = 0; i <= last; i++) {
             JsonNode standing = rounds.path(i).path("standing");
             if (!weight(standing, option).equals(weight(standing, other))) {

@@ -24,10 +24,10 @@ public class ResultService {
     private static final Duration TTL = Duration.ofMinutes(10);
     private static final Duration ABSENT_FOR = Duration.ofMillis(500);
     private static final long MAX_BYTES = 16L << 20;
-    private static final int WARMED = 50;
+    private static final int RESULTS_TO_PRELOAD = 50;
 
     private final ResponseCache<ResultKey> cache;
-    private final ResponseCacheFactory answers;
+    private final ResponseCacheFactory responses;
     private final Boxes boxes;
     private final PrimaryFirstReads reads;
 
@@ -44,12 +44,12 @@ public class ResultService {
         }
     }
 
-    ResultService(ResponseCacheFactory answers, Boxes boxes, PrimaryFirstReads reads) {
-        this.answers = answers;
+    ResultService(ResponseCacheFactory responses, Boxes boxes, PrimaryFirstReads reads) {
+        this.responses = responses;
         this.boxes = boxes;
         this.reads = reads;
         cache =
-                answers.create(
+                responses.create(
                         ResponseCacheFactory.<ResultKey>named("results", "a certified result")
                                 .keyedBy(
                                         "a proposal's id, and whether steps are included",
@@ -60,7 +60,7 @@ public class ResultService {
                                 .taggedBy(key -> List.of(tag(key.proposalId())))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(RESULTS_TO_PRELOAD)
                                 .build());
     }
 
@@ -74,9 +74,9 @@ public class ResultService {
         return cache.find(new ResultKey(proposalId, explain));
     }
 
-    private Versioned<Optional<PreparedResponse>> load(ResultKey key, long required) {
+    private Versioned<Optional<PreparedResponse>> load(ResultKey key, long requiredMicros) {
         Versioned<Optional<StoredResult>> row =
-                reads.read(required, connection -> ResultRows.find(connection, key.proposalId()));
+                reads.read(requiredMicros, connection -> ResultRows.find(connection, key.proposalId()));
         Optional<Box> box = boxes.find(key.proposalId());
         return new Versioned<>(
                 row.version(),
@@ -93,7 +93,7 @@ public class ResultService {
                                 .map(ConfirmedSheet::view)
                                 .orElse(null)
                         : null;
-        return answers.forEveryone(
+        return responses.forEveryone(
                 box.spaceId(), ResultView.of(result, box.rules(), key.explain(), paper));
     }
 }

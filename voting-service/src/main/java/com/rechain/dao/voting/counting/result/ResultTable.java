@@ -94,8 +94,8 @@ record ResultTable(StoredResult result, Box box, @Nullable String title, WeightS
         if (fraction.isEmpty() || scale.decimals() == 0) {
             return fraction;
         }
-        int bar = fraction.indexOf('/');
-        return bar < 0
+        int slash = fraction.indexOf('/');
+        return slash < 0
                 ? scale.amount(new BigDecimal(fraction)).toPlainString()
                 : fraction + "0".repeat(scale.decimals());
     }

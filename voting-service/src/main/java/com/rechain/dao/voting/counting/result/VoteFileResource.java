@@ -94,11 +94,11 @@ public class VoteFileResource {
                 .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
     }
 
-    private Response download(Box box, StoredResult result, long fresh) {
+    private Response download(Box box, StoredResult result, long requiredMicros) {
         StreamingOutput body =
                 output -> {
                     Writer text = new BufferedWriter(new OutputStreamWriter(output, UTF_8));
-                    files.write(box, result, fresh, text);
+                    files.write(box, result, requiredMicros, text);
                     text.flush();
                 };
         DownloadName name =

@@ -50,13 +50,13 @@ class VoteFiles {
     /**
      * Writes the file. Throws, leaving it incomplete, if the ballots do not add up to the result.
      *
-     * @param fresh a time on the primary's clock at which the result was already certified
+     * @param requiredMicros a time on the primary's clock at which the result was already certified
      */
-    void write(Box box, StoredResult stored, long fresh, Writer out) throws IOException {
+    void write(Box box, StoredResult stored, long requiredMicros, Writer out) throws IOException {
         JsonNode result = StrictJson.parse(stored.document()).orElseThrow();
         ArrayNode choices = JsonNodeFactory.instance.arrayNode();
         box.choices().forEach(choices::add);
-        UrnCount count = reads.read(fresh, connection -> UrnCount.find(connection, box)).value();
+        UrnCount count = reads.read(requiredMicros, connection -> UrnCount.find(connection, box)).value();
         out.write(
                 "{\"choices\":%s,\n\"rules\":%s,\n\"eligible\":%s,\n%s\"ballots\":["
                         .formatted(
@@ -64,7 +64,7 @@ class VoteFiles {
                                 box.rules().canonical(),
                                 result.path("eligible"),
                                 urn(count)));
-        Count written = writeBallots(box.proposalId(), fresh, out).plus(count.inUrn());
+        Count written = writeBallots(box.proposalId(), requiredMicros, out).plus(count.inUrn());
         Count cast =
                 new Count(
                         new BigInteger(result.at("/cast/weight").asText()),
@@ -90,21 +90,21 @@ class VoteFiles {
         return "\"urn\":" + json + ",\n";
     }
 
-    private Count writeBallots(UUID proposalId, long fresh, Writer out) throws IOException {
+    private Count writeBallots(UUID proposalId, long requiredMicros, Writer out) throws IOException {
         Count written = Count.ZERO;
         String separator = "\n";
-        List<Ballot> page = page(proposalId, Ids.BEFORE_ALL, fresh);
+        List<Ballot> page = page(proposalId, Ids.BEFORE_ALL, requiredMicros);
         while (!page.isEmpty()) {
-            Map<String, Integer> equal = new TreeMap<>();
+            Map<String, Integer> identicalBallots = new TreeMap<>();
             for (Ballot ballot : page) {
                 if (Box.isInUrn(ballot.choice())) {
                     continue;
                 }
                 String fields = ballot.choice() + ",\"weight\":\"" + ballot.weight() + '"';
-                equal.merge(fields, 1, Integer::sum);
+                identicalBallots.merge(fields, 1, Integer::sum);
                 written = written.plus(Count.ofOne(ballot.weight()));
             }
-            for (Map.Entry<String, Integer> one : equal.entrySet()) {
+            for (Map.Entry<String, Integer> one : identicalBallots.entrySet()) {
                 out.write(
                         separator
                                 + "{\"choice\":"
@@ -117,14 +117,14 @@ class VoteFiles {
             page =
                     page.size() < PAGE
                             ? List.of()
-                            : page(proposalId, page.getLast().voterId(), fresh);
+                            : page(proposalId, page.getLast().voterId(), requiredMicros);
         }
         return written;
     }
 
-    private List<Ballot> page(UUID proposalId, UUID after, long fresh) {
+    private List<Ballot> page(UUID proposalId, UUID after, long requiredMicros) {
         return reads.read(
-                        fresh,
+                        requiredMicros,
                         connection ->
                                 Sql.of(READ)
                                         .with(proposalId, after, PAGE)

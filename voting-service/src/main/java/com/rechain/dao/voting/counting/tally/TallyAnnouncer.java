@@ -39,7 +39,7 @@ import org.jboss.logging.Logger;
 public class TallyAnnouncer {
     private static final Logger LOG = Logger.getLogger(TallyAnnouncer.class);
     private static final int MAX_BOXES = 10_000;
-    private static final int PART = 200;
+    private static final int BATCH_SIZE = 200;
 
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
     private final Boxes boxes;
@@ -47,7 +47,7 @@ public class TallyAnnouncer {
     private final Outbox outbox;
     private final TallyConfig config;
     private final Clock clock;
-    private final OutboxConfig shards;
+    private final OutboxConfig outboxConfig;
 
     TallyAnnouncer(
             Boxes boxes,
@@ -55,8 +55,8 @@ public class TallyAnnouncer {
             Outbox outbox,
             TallyConfig config,
             Clock clock,
-            OutboxConfig shards) {
-        this.shards = shards;
+            OutboxConfig outboxConfig) {
+        this.outboxConfig = outboxConfig;
         this.boxes = boxes;
         this.primary = primary;
         this.outbox = outbox;
@@ -79,9 +79,9 @@ public class TallyAnnouncer {
         due.forEach(changed::remove);
         for (List<UUID> ofShard :
                 due.stream()
-                        .collect(Collectors.groupingBy(id -> ShardSlot.of(id) % shards.relays()))
+                        .collect(Collectors.groupingBy(id -> ShardSlot.of(id) % outboxConfig.relays()))
                         .values()) {
-            ofShard.stream().gather(Gatherers.windowFixed(PART)).forEach(this::tryToAnnounce);
+            ofShard.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(this::tryToAnnounce);
         }
     }
 
@@ -117,8 +117,8 @@ public class TallyAnnouncer {
                         .filter(id -> !isKnownAsHidden(id))
                         .toList();
         List<UUID> found = new ArrayList<>();
-        for (int from = 0; from < open.size(); from += PART) {
-            List<UUID> some = open.subList(from, Math.min(from + PART, open.size()));
+        for (int from = 0; from < open.size(); from += BATCH_SIZE) {
+            List<UUID> some = open.subList(from, Math.min(from + BATCH_SIZE, open.size()));
             found.addAll(
                     primary.call(connection -> AnnouncementRows.unannounced(connection, some)));
         }

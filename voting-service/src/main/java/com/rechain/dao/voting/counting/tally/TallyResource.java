@@ -30,19 +30,19 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class TallyResource {
     private final BoxAccess access;
-    private final HiddenTallyCheck sealCheck;
+    private final HiddenTallyCheck hiddenTallyCheck;
     private final TallyService tallies;
     private final CacheableResponses responses;
     private final CurrentCaller caller;
 
     TallyResource(
             BoxAccess access,
-            HiddenTallyCheck sealCheck,
+            HiddenTallyCheck hiddenTallyCheck,
             TallyService tallies,
             CacheableResponses responses,
             CurrentCaller caller) {
         this.access = access;
-        this.sealCheck = sealCheck;
+        this.hiddenTallyCheck = hiddenTallyCheck;
         this.tallies = tallies;
         this.responses = responses;
         this.caller = caller;
@@ -67,7 +67,7 @@ public class TallyResource {
         if (box.isEmpty()) {
             return CacheableResponses.noProposal();
         }
-        return sealCheck
+        return hiddenTallyCheck
                 .refusal(box.get(), "tally")
                 .map(ProblemResponses::of)
                 .orElseGet(() -> responses.of(box.get(), tallies.tally(box.get()), known));

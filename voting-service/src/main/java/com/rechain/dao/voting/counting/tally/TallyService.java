@@ -32,10 +32,10 @@ import java.util.concurrent.TimeUnit;
 @ApplicationScoped
 public class TallyService {
     private static final long MAX_BYTES = 16L << 20;
-    private static final int WARMED = 50;
+    private static final int TALLIES_TO_PRELOAD = 50;
 
     private final TieredCache<UUID, PreparedResponse> cache;
-    private final ResponseCacheFactory answers;
+    private final ResponseCacheFactory responses;
     private final Boxes boxes;
     private final Freshness freshness;
     private final PrimaryFirstReads reads;
@@ -45,7 +45,7 @@ public class TallyService {
 
     TallyService(
             CacheRegistry caches,
-            ResponseCacheFactory answers,
+            ResponseCacheFactory responses,
             Boxes boxes,
             TallyConfig config,
             Freshness freshness,
@@ -54,7 +54,7 @@ public class TallyService {
             MeterRegistry metrics,
             ReplicaReads replica) {
         this.replica = replica;
-        this.answers = answers;
+        this.responses = responses;
         this.boxes = boxes;
         this.freshness = freshness;
         this.reads = reads;
@@ -69,7 +69,7 @@ public class TallyService {
                                 .taggedBy(id -> List.of(Tags.of("tally", id)))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(TALLIES_TO_PRELOAD)
                                 .build());
     }
 
@@ -91,7 +91,7 @@ public class TallyService {
     private Versioned<Optional<PreparedResponse>> load(Box box, long required) {
         TallyReading read = read(box, required);
         return new Versioned<>(
-                read.version(), Optional.of(answers.forEveryone(box.spaceId(), read.view())));
+                read.version(), Optional.of(responses.forEveryone(box.spaceId(), read.view())));
     }
 
     /** Reads the tally without a cache, with every commit up to {@code required} (microseconds). */

@@ -27,7 +27,7 @@ final class Origins {
     private final Runnable onNewOrigin;
     private volatile @Nullable Checkpoint last;
     private @Nullable String originWithPublishedKeys;
-    private boolean beginning;
+    private boolean isNewOrigin;
 
     /** {@code onNewOrigin} runs when the first checkpoint of an origin is published. */
     Origins(String publicUrl, LogSigner signer, Runnable onNewOrigin) {
@@ -71,7 +71,7 @@ final class Origins {
     /** The origin for the next checkpoint. If there is none, creates one and publishes its keys. */
     String resolveOrigin(Connection connection, LogHead head) throws SQLException {
         SignedCheckpoint signed = head.signed();
-        beginning = signed == null;
+        isNewOrigin = signed == null;
         if (signed == null) {
             String origin = site + "/log/" + HexFormat.of().toHexDigits(RANDOM.nextInt());
             publishKeys(connection, origin, head.tree().size());
@@ -86,7 +86,7 @@ final class Origins {
     /** Notes that a checkpoint under the origin from {@link #resolveOrigin} is committed. */
     void recordPublished(Checkpoint checkpoint) {
         last = checkpoint;
-        if (beginning) {
+        if (isNewOrigin) {
             LOG.infof(
                     "The public log begins as %s, with %d entries",
                     checkpoint.origin(), checkpoint.size());

@@ -52,8 +52,8 @@ public class SequencerScheduler {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("log-sequencer").factory());
-    private final AtomicBoolean wanted = new AtomicBoolean();
-    private volatile long steppedAt = System.nanoTime() - IDLE_PAUSE_NANOS;
+    private final AtomicBoolean stepRequested = new AtomicBoolean();
+    private volatile long lastStepNanos = System.nanoTime() - IDLE_PAUSE_NANOS;
     private boolean hasNewOrigin;
 
     SequencerScheduler(
@@ -71,7 +71,7 @@ public class SequencerScheduler {
         this.primary = primary;
         caches.observe((tag, _) -> {
             if (Tags.kind(tag).equals(VOTE_TAG)) {
-                wanted.set(true);
+                stepRequested.set(true);
             }
         });
         this.invalidations = invalidations;
@@ -100,16 +100,16 @@ public class SequencerScheduler {
             every = "1s",
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void look() {
-        if (isDue.getAsBoolean() || System.nanoTime() - steppedAt >= IDLE_PAUSE_NANOS) {
-            wanted.set(true);
+        if (isDue.getAsBoolean() || System.nanoTime() - lastStepNanos >= IDLE_PAUSE_NANOS) {
+            stepRequested.set(true);
         }
     }
 
     private void tick() {
         try {
-            if (wanted.getAndSet(false)) {
+            if (stepRequested.getAndSet(false)) {
                 work.drain(() -> primary.call(sequencer::step) == Sequencer.Step.BEHIND);
-                steppedAt = System.nanoTime();
+                lastStepNanos = System.nanoTime();
             }
             if (hasNewOrigin) {
                 invalidations.now(List.of(LogResource.TILES));

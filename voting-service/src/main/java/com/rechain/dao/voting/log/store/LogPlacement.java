@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 public class LogPlacement {
     private static final Duration PAUSE = Duration.ofMillis(50);
-    private static final int TRIES = 60;
+    private static final int MAX_ATTEMPTS = 60;
 
     private final Primary primary;
     private final boolean isSharded;
@@ -42,7 +42,7 @@ public class LogPlacement {
      *
      * @param wakeSequencer runs once before waiting
      */
-    public boolean awaitPlaces(UUID id, List<VoteRecord.Kind> kinds, Runnable wakeSequencer) {
+    public boolean awaitPositions(UUID id, List<VoteRecord.Kind> kinds, Runnable wakeSequencer) {
         if (!isSharded) {
             return true;
         }
@@ -51,7 +51,7 @@ public class LogPlacement {
             primary.call(connection -> LogRecordRows.documents(connection, id, kind))
                     .forEach(document -> waiting.add(new LogEntry(id, Sha256.hex(document))));
         }
-        for (int tried = 0; tried < TRIES; tried++) {
+        for (int tried = 0; tried < MAX_ATTEMPTS; tried++) {
             waiting.removeIf(entry ->
                     primary.call(connection -> LogEntryRows.position(connection, entry))
                             .isPresent());

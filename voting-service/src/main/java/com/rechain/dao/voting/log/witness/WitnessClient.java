@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** Asks one witness, another party's server, to cosign the public log. Not thread-safe. */
 final class WitnessClient {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int MAX_ANSWER = 16_384;
+    private static final int MAX_RESPONSE_BYTES = 16_384;
     private static final Pattern SETTING = Pattern.compile("(\\S+) +(https?://\\S+?)/*");
 
     private final NoteKey key;
@@ -107,7 +107,7 @@ final class WitnessClient {
                 http,
                 request,
                 HttpResponse.BodyHandlers.limiting(
-                        HttpResponse.BodyHandlers.ofString(UTF_8), MAX_ANSWER),
+                        HttpResponse.BodyHandlers.ofString(UTF_8), MAX_RESPONSE_BYTES),
                 TIMEOUT);
     }
 

@@ -62,10 +62,10 @@ public class FloorAccess {
     /** The meeting, if the caller is an officer, owner or admin. Use it for reads. */
     public FloorState requireOfficerOrAdmin(UUID meetingId) {
         FloorState floor = requireMember(meetingId);
-        boolean isKnown =
+        boolean isAllowedByCachedCopy =
                 floor.meeting().officers().includes(userId())
                         || role(floor, userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
-        return isKnown && !caller.require().hasBallotLink() ? floor : requireOfficer(meetingId);
+        return isAllowedByCachedCopy && !caller.require().hasBallotLink() ? floor : requireOfficer(meetingId);
     }
 
     public FloorState requireOfficer(UUID meetingId) {
@@ -107,10 +107,10 @@ public class FloorAccess {
      * Refetches the meeting, so that changes to officers or the agenda apply before their event.
      */
     private FloorState requireOffice(
-            UUID meetingId, BiPredicate<MeetingOfficers, UUID> holds, String office) {
+            UUID meetingId, BiPredicate<MeetingOfficers, UUID> holdsOffice, String office) {
         requireMember(meetingId);
         FloorState floor = floors.refresh(meetingId);
-        if (caller.require().hasBallotLink() || !holds.test(floor.meeting().officers(), userId())) {
+        if (caller.require().hasBallotLink() || !holdsOffice.test(floor.meeting().officers(), userId())) {
             throw forbidden("Only %s of the meeting can do this.".formatted(office));
         }
         return floor;
@@ -125,7 +125,7 @@ public class FloorAccess {
                     when floor.desk().present().contains(userId)
                             || floor.meeting().officers().includes(userId) ->
                     Optional.of(SpaceRole.MEMBER);
-            case Membership.Unknown _ -> throw new ProblemException(SpaceRoles.unknown());
+            case Membership.Unknown _ -> throw new ProblemException(SpaceRoles.membershipUnavailable());
         };
     }
 

@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 @ApplicationScoped
 class BoxOpener {
     private static final Duration PAUSE = Duration.ofMillis(25);
-    private static final int TRIES = 80;
+    private static final int MAX_ATTEMPTS = 80;
 
     private final Primary primary;
     private final MeetingLogOrder order;
@@ -56,7 +56,7 @@ class BoxOpener {
         BoxPublished stored = new BoxPublished(box, published.weightDecimals());
         // Retry: the event's handler may hold the lease, or the start may be just ahead of this
         // clock.
-        for (int tried = 0; tried < TRIES && !tryFreeze(stored); tried++) {
+        for (int tried = 0; tried < MAX_ATTEMPTS && !tryFreeze(stored); tried++) {
             LockSupport.parkNanos(PAUSE.toNanos());
         }
         if (Objects.requireNonNull(box.meeting()).heldAt() != null) {

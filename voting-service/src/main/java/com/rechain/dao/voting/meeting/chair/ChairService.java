@@ -75,7 +75,7 @@ class ChairService {
                     "subjectId", "agenda", "The meeting has no item or amendment with this id.");
         }
         requireNoOtherVote(floor, subjectId);
-        floors.show(floor.id(), subjectId);
+        floors.setSubject(floor.id(), subjectId);
     }
 
     /**
@@ -98,13 +98,13 @@ class ChairService {
                 floor,
                 "excluded",
                 opening.excluded().stream()
-                        .filter(id -> !request.inherited(floor.meeting()).contains(id))
+                        .filter(id -> !request.inheritedExclusions(floor.meeting()).contains(id))
                         .toList());
         outcomes.report(floor);
         MeetingsApi.Opened opened = meetings.open(floor.id(), opening);
         opener.open(floors.store(opened.meeting()).meeting(), opened.publication());
         if (!floor.isPostal() && !opening.subjectId().equals(floor.subjectId())) {
-            floors.show(floor.id(), opening.subjectId());
+            floors.setSubject(floor.id(), opening.subjectId());
         }
         metrics.recordOpening(startedAt);
     }
@@ -118,10 +118,10 @@ class ChairService {
                 || open.stream().anyMatch(vote -> progress.phase(vote) != FloorPhase.ACTIVE)) {
             throw floor.refusal("Only a postal meeting can be extended, while its votes are open.");
         }
-        List<Box> all = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
-        VoteEnds.requireLater(all.getFirst(), floor.meeting().details().endsAt(), endsAt);
+        List<Box> openBoxes = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
+        VoteEnds.requireLater(openBoxes.getFirst(), floor.meeting().details().endsAt(), endsAt);
         Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
-        all.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
+        openBoxes.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
         floors.store(extended);
     }
 

@@ -34,14 +34,14 @@ public record OpenVoteRequest(
                 subjectId,
                 textHash,
                 Objects.requireNonNullElse(kind, MeetingVote.VoteKind.FIRST),
-                excluded == null ? inherited(seen) : excluded.stream().distinct().toList(),
+                excluded == null ? inheritedExclusions(seen) : excluded.stream().distinct().toList(),
                 heldAt,
                 seen.votes().size(),
                 withdrawn);
     }
 
     /** The members excluded from the item, who are excluded from its amendments too. */
-    List<UUID> inherited(Meeting seen) {
+    List<UUID> inheritedExclusions(Meeting seen) {
         return seen.itemOf(subjectId).map(MeetingItem::nextExcluded).orElse(List.of());
     }
 }

@@ -73,7 +73,7 @@ class VoteEnds {
         if (paperFollows && !box.rules().allowsPaper()) {
             throw FieldProblems.of("paper", "paper", "The rules of this vote allow no paper.");
         }
-        int ahead =
+        int secondsLeft =
                 Math.max(
                         seconds, box.rules().isSecret() ? SECRET_WARNING_SECONDS : WARNING_SECONDS);
         VoteEnd end =
@@ -82,7 +82,7 @@ class VoteEnds {
                         by,
                         paperFollows,
                         (current, now) ->
-                                Collections.min(List.of(current, now.plusSeconds(ahead))));
+                                Collections.min(List.of(current, now.plusSeconds(secondsLeft))));
         timer.countAfter(box, end.endsAt());
         return end;
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class DeskViews {
     /** Limits the response size in large meetings. Older actions are in the journal view. */
-    private static final int RECENT = 200;
+    private static final int MAX_RECENT_ACTS = 200;
 
     private final Registers registers;
     private final Latecomers latecomers;
@@ -54,7 +54,7 @@ class DeskViews {
         Set<UUID> seen = new HashSet<>();
         return DeskAct.allOf(desk).reversed().stream()
                 .filter(act -> seen.add(act.memberId()))
-                .limit(RECENT)
+                .limit(MAX_RECENT_ACTS)
                 .map(DeskView.DeskLastAct::of)
                 .toList();
     }
@@ -92,7 +92,7 @@ class DeskViews {
                 holder,
                 givers,
                 desk.size(),
-                DeskState.markOf(memberId),
+                DeskState.bucketOf(memberId),
                 UncountedProxy.of(floor, memberId, people.keySet()).orElse(null));
     }
 

@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class JournalService {
-    private static final int LOCKS = 16;
+    private static final int LOCK_STRIPES = 16;
 
     /**
      * Writers queue on these locks, so that a rush of check-ins cannot use up the database
      * connections that ballots need.
      */
     private final List<ReentrantLock> meetingLocks =
-            Stream.generate(() -> new ReentrantLock(true)).limit(LOCKS).toList();
+            Stream.generate(() -> new ReentrantLock(true)).limit(LOCK_STRIPES).toList();
 
     private final Floors floors;
     private final JournalWriter writer;
@@ -216,10 +216,10 @@ class JournalService {
     }
 
     private ReentrantLock acquireMeetingLock(UUID meetingId) {
-        ReentrantLock turn = meetingLocks.get(Math.floorMod(meetingId.hashCode(), LOCKS));
+        ReentrantLock lock = meetingLocks.get(Math.floorMod(meetingId.hashCode(), LOCK_STRIPES));
         try {
-            if (turn.tryLock(3, TimeUnit.SECONDS)) {
-                return turn;
+            if (lock.tryLock(3, TimeUnit.SECONDS)) {
+                return lock;
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

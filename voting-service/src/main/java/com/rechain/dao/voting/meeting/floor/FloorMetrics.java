@@ -33,8 +33,8 @@ public class FloorMetrics {
     }
 
     /** Records the opening of a vote that began at this {@link System#nanoTime}. */
-    public void recordOpening(long startedAt) {
-        openings.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
+    public void recordOpening(long startedAtNanos) {
+        openings.record(System.nanoTime() - startedAtNanos, TimeUnit.NANOSECONDS);
     }
 
     public void recordEndMove() {

@@ -13,18 +13,18 @@ public record LeftOut(
 
     /** {@code holders} maps each represented member to their proxy holder. */
     static LeftOut of(Collection<UUID> excluded, Set<UUID> present, Map<UUID, UUID> holders) {
-        Set<UUID> barred = Set.copyOf(excluded);
+        Set<UUID> excludedIds = Set.copyOf(excluded);
         return new LeftOut(
-                barred.stream()
+                excludedIds.stream()
                         .filter(id ->
                                 present.contains(id)
                                         || present.contains(holders.getOrDefault(id, id)))
                         .count(),
                 holders.entrySet().stream()
                         .filter(proxy ->
-                                barred.contains(proxy.getValue())
+                                excludedIds.contains(proxy.getValue())
                                         && present.contains(proxy.getValue())
-                                        && !barred.contains(proxy.getKey())
+                                        && !excludedIds.contains(proxy.getKey())
                                         && !present.contains(proxy.getKey()))
                         .count());
     }

@@ -9,25 +9,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedRead<T> {
     private final Supplier<T> read;
-    private volatile long begun;
-    private @Nullable Supplier<T> last;
+    private volatile long readsStarted;
+    private @Nullable Supplier<T> lastResult;
 
     SharedRead(Supplier<T> read) {
         this.read = read;
     }
 
     T get() {
-        return after(begun).get();
+        return after(readsStarted).get();
     }
 
     private synchronized Supplier<T> after(long number) {
-        if (last == null || begun == number) {
-            begun++;
+        if (lastResult == null || readsStarted == number) {
+            readsStarted++;
             // An Error must not leave an old value for the waiting callers.
-            last = null;
-            last = attempt();
+            lastResult = null;
+            lastResult = attempt();
         }
-        return last;
+        return lastResult;
     }
 
     /** A failure is shared too, or each caller would wait for a timeout in turn. */

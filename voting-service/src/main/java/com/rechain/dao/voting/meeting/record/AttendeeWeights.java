@@ -21,7 +21,7 @@ import java.util.stream.Gatherers;
  */
 record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees) {
 
-    private static final int PART = 1_000;
+    private static final int IDS_PER_QUERY = 1_000;
     private static final String WEIGHTS =
             "SELECT voter_id, own_weight FROM electorate_entry WHERE proposal_id = ? AND voter_id IN ";
 
@@ -51,7 +51,7 @@ record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees
             List<UUID> people,
             Map<UUID, MeetingRecord.Attendee> found)
             throws SQLException {
-        for (List<UUID> some : people.stream().gather(Gatherers.windowFixed(PART)).toList()) {
+        for (List<UUID> some : people.stream().gather(Gatherers.windowFixed(IDS_PER_QUERY)).toList()) {
             Sql.of(WEIGHTS)
                     .with(box.proposalId())
                     .add(Sql.marks(some.size()), some.toArray())

@@ -38,30 +38,30 @@ record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale
                 new Eligible(
                         own.values().stream().reduce(BigInteger.ZERO, BigInteger::add),
                         own.values().stream().filter(weight -> weight.signum() > 0).count());
-        Attendance there = Attendance.of(own, floor.desk().holders(), floor.desk().present());
+        Attendance attending = Attendance.of(own, floor.desk().holders(), floor.desk().present());
         int shift = floor.meeting().weightDecimals() - shown.decimals();
         Optional<QuorumNeed> need =
                 quorum(floor.meeting()).flatMap(rule -> QuorumNeed.of(rule, all, shift));
         return new FloorAttendance(
-                there.present().voters(),
-                inPerson(there),
-                there.represented().size(),
-                there.present().weight().toString(),
+                attending.present().voters(),
+                inPerson(attending),
+                attending.represented().size(),
+                attending.present().weight().toString(),
                 all.voters(),
                 all.weight().toString(),
                 shown.decimals(),
                 shown.unit(),
                 need.map(one ->
                                 one.isReached(
-                                        there.present().voters(),
-                                        inPerson(there),
-                                        there.present().weight()))
+                                        attending.present().voters(),
+                                        inPerson(attending),
+                                        attending.present().weight()))
                         .orElse(null),
                 need.orElse(null));
     }
 
-    private static long inPerson(Attendance there) {
-        return there.present().voters() - there.represented().size();
+    private static long inPerson(Attendance attending) {
+        return attending.present().voters() - attending.represented().size();
     }
 
     private static Optional<QuorumRule> quorum(Meeting meeting) {

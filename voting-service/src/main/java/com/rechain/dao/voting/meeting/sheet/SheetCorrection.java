@@ -25,7 +25,7 @@ public record SheetCorrection(
         Map<UUID, Sheet.Line> rows =
                 facts.lines().stream().collect(Collectors.toMap(Sheet.Line::voterId, line -> line));
         return facts.corrections().stream()
-                .filter(old -> matters(old, rows.get(old.voterId())))
+                .filter(old -> isWorthShowing(old, rows.get(old.voterId())))
                 .map(old ->
                         new SheetCorrection(
                                 old.voterId(),
@@ -36,7 +36,7 @@ public record SheetCorrection(
                 .toList();
     }
 
-    private static boolean matters(Sheet.Correction old, Sheet.@Nullable Line current) {
+    private static boolean isWorthShowing(Sheet.Correction old, Sheet.@Nullable Line current) {
         return current == null
                 || !(Objects.equals(old.choice(), current.choice())
                         || old.enteredBy().equals(current.enteredBy()));

@@ -57,7 +57,7 @@ class SheetLifecycle {
     private static final Logger LOG = Logger.getLogger(SheetLifecycle.class);
 
     private final Primary primary;
-    private final MeetingEnding closing;
+    private final MeetingEnding ending;
     private final VoteCloser closer;
     private final OutcomeReports outcomes;
     private final Outbox outbox;
@@ -67,7 +67,7 @@ class SheetLifecycle {
 
     SheetLifecycle(
             Primary primary,
-            MeetingEnding closing,
+            MeetingEnding ending,
             VoteCloser closer,
             OutcomeReports outcomes,
             Outbox outbox,
@@ -75,7 +75,7 @@ class SheetLifecycle {
             PrimaryTime time,
             Clock clock) {
         this.primary = primary;
-        this.closing = closing;
+        this.ending = ending;
         this.closer = closer;
         this.outcomes = outcomes;
         this.outbox = outbox;
@@ -87,7 +87,7 @@ class SheetLifecycle {
     Optional<Problem> handOver(Box box, FloorState floor, UUID officer, int version) {
         return primary.transact(connection -> {
             SheetFacts facts = lock(connection, box, floor.journal());
-            Optional<Problem> refusal = SheetRefusals.unlessSeen(facts.sheet(), version);
+            Optional<Problem> refusal = SheetRefusals.unlessCurrentVersion(facts.sheet(), version);
             if (refusal.isPresent() || facts.sheet().handedOver()) {
                 return refusal;
             }
@@ -124,7 +124,7 @@ class SheetLifecycle {
                                 facts.isEmptied()
                                         ? storeWaiver(connection, facts, officer)
                                         : storeBallots(connection, facts, officer);
-                        closing.makeFinal(
+                        ending.makeFinal(
                                 connection, box, facts.status(), floor.desk().file(), uncounted);
                     }
                     return refusal;
@@ -150,7 +150,7 @@ class SheetLifecycle {
                                                     canCount, hasRows || sheet.isCorrected()));
                     if (refusal.isEmpty()) {
                         SheetRows.put(connection, box.proposalId(), sheet.waivedBy(officer));
-                        closing.makeFinal(
+                        ending.makeFinal(
                                 connection,
                                 box,
                                 status,
@@ -183,7 +183,7 @@ class SheetLifecycle {
     }
 
     private static Optional<Problem> unlessSecondOfficer(Sheet sheet, UUID officer, int version) {
-        return SheetRefusals.unlessSeen(sheet, version)
+        return SheetRefusals.unlessCurrentVersion(sheet, version)
                 .or(() ->
                         SheetRefusals.when(
                                 !sheet.handedOver(),

@@ -70,7 +70,7 @@ final class SheetRefusals {
                                 "This sheet has had rows. To count without paper, hand it over without rows, and let another officer confirm it."));
     }
 
-    static Optional<Problem> unlessSeen(Sheet sheet, int version) {
+    static Optional<Problem> unlessCurrentVersion(Sheet sheet, int version) {
         return when(
                         sheet.version() != version,
                         VotingProblem.SHEET_CHANGED,

@@ -81,7 +81,7 @@ class SheetService {
                                 urn,
                                 edit.corrects());
         return SheetRefusals.unlessEditable(facts.status())
-                .or(() -> SheetRefusals.unlessSeen(facts.sheet(), request.version()))
+                .or(() -> SheetRefusals.unlessCurrentVersion(facts.sheet(), request.version()))
                 .or(() ->
                         SheetRefusals.of(
                                 errors.isEmpty() ? facts.check().draftErrors(lines, urn) : errors))
@@ -97,7 +97,7 @@ class SheetService {
         Sheet stored = SheetRows.find(connection, proposalId);
         Optional<Problem> refusal =
                 SheetRefusals.unlessEditable(status)
-                        .or(() -> SheetRefusals.unlessSeen(stored, edited.version() - 1));
+                        .or(() -> SheetRefusals.unlessCurrentVersion(stored, edited.version() - 1));
         if (refusal.isEmpty()) {
             SheetRows.put(connection, proposalId, edited);
             SheetRows.replaceAll(connection, proposalId, edit);

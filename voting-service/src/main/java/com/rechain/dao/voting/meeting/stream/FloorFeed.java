@@ -26,7 +26,7 @@ final class FloorFeed {
     private final FloorEvents events;
     private final FloorPace pace;
     private final Set<StreamSubscriber> viewers = ConcurrentHashMap.newKeySet();
-    private final Semaphore announced = new Semaphore(0);
+    private final Semaphore changeSignals = new Semaphore(0);
     private volatile Set<String> tags;
     private volatile FloorEvents.@Nullable Reading newest;
 
@@ -44,7 +44,7 @@ final class FloorFeed {
     /** Wakes the feed if the tag belongs to its meeting or one of its votes. Never blocks. */
     void onChanged(String tag) {
         if (tags.contains(tag)) {
-            announced.release();
+            changeSignals.release();
         }
     }
 
@@ -75,13 +75,13 @@ final class FloorFeed {
      */
     void follow(boolean receivesAllChanges) throws InterruptedException {
         FloorProgress shown = newest().progress();
-        long due = Math.min(pace.untilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
-        long poll = FloorPace.POLL.toNanos();
+        long dueNanos = Math.min(pace.nanosUntilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
+        long pollNanos = FloorPace.POLL.toNanos();
         boolean mayHaveChanged =
-                announced.tryAcquire(Math.min(due, poll), TimeUnit.NANOSECONDS)
+                changeSignals.tryAcquire(Math.min(dueNanos, pollNanos), TimeUnit.NANOSECONDS)
                         || !receivesAllChanges;
-        if (mayHaveChanged || due <= poll) {
-            mayHaveChanged |= announced.drainPermits() > 0;
+        if (mayHaveChanged || dueNanos <= pollNanos) {
+            mayHaveChanged |= changeSignals.drainPermits() > 0;
             FloorProgress progress = readProgress();
             pace.setOpening(System.nanoTime(), progress.isOpening());
             if (pace.tryStartUpdate(
@@ -102,7 +102,7 @@ final class FloorFeed {
         if (!current.equals(tags)) {
             tags = current;
             // A new vote may have changed before its tag was known.
-            announced.release();
+            changeSignals.release();
         }
         return progress;
     }

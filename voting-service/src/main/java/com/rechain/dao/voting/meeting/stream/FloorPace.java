@@ -13,14 +13,14 @@ final class FloorPace {
 
     private final long pause;
     private final long refresh;
-    private long countedAt;
+    private long countedAtNanos;
     private boolean hasPendingChange;
     private boolean isOpening;
 
     FloorPace(Duration pause, Duration refresh, long now) {
         this.pause = pause.toNanos();
         this.refresh = refresh.toNanos();
-        countedAt = now;
+        countedAtNanos = now;
     }
 
     /**
@@ -30,11 +30,11 @@ final class FloorPace {
      */
     boolean tryStartUpdate(long now, boolean hasMoved, boolean mayHaveChanged) {
         hasPendingChange |= mayHaveChanged;
-        if ((isOpening || !hasMoved) && untilCounts(now) > 0) {
+        if ((isOpening || !hasMoved) && nanosUntilCounts(now) > 0) {
             return false;
         }
         hasPendingChange = false;
-        countedAt = now;
+        countedAtNanos = now;
         return true;
     }
 
@@ -45,13 +45,13 @@ final class FloorPace {
     void setOpening(long now, boolean isUnderWay) {
         if (isUnderWay && !isOpening) {
             hasPendingChange = true;
-            countedAt = now;
+            countedAtNanos = now;
         }
         isOpening = isUnderWay;
     }
 
     /** The nanoseconds until counts are due. */
-    long untilCounts(long now) {
-        return (hasPendingChange ? pause : refresh) - (now - countedAt);
+    long nanosUntilCounts(long now) {
+        return (hasPendingChange ? pause : refresh) - (now - countedAtNanos);
     }
 }

@@ -85,7 +85,7 @@ class AttendanceAuthorization implements BallotAuthorization {
      * Refuses an absent voter. If the vote is over, reports that, since checking in cannot help.
      */
     private Optional<SubmitOutcome> refusal(SubmittedBallot cast) {
-        if (!isAbsent(cast)) {
+        if (!mustCheckIn(cast)) {
             return Optional.empty();
         }
         Instant at = cast.receivedAt();
@@ -105,7 +105,7 @@ class AttendanceAuthorization implements BallotAuthorization {
     }
 
     @Override
-    public boolean isAbsent(SubmittedBallot cast) {
+    public boolean mustCheckIn(SubmittedBallot cast) {
         UUID meetingId = meetingToAttend(cast);
         return meetingId != null
                 && !isCheckedIn(floors.find(meetingId), cast)

@@ -119,7 +119,7 @@ public class MeetingLogOrder implements PublicationOrder {
     }
 
     private void awaitPlaces(UUID id, VoteRecord.Kind... kinds) {
-        if (!log.awaitPlaces(
+        if (!log.awaitPositions(
                 id, List.of(kinds), () -> invalidations.now(List.of(VoteChanges.tag(id))))) {
             throw notLoggedYet();
         }

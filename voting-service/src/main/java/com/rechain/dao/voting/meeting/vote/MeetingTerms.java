@@ -31,16 +31,16 @@ final class MeetingTerms implements MemberTerms {
     private final Box box;
     private final MeetingPart part;
     private final Floors floors;
-    private final JournalFile file;
+    private final JournalFile journalFile;
     private final RegisterHash register;
     private BigInteger excludedWeight = BigInteger.ZERO;
 
     MeetingTerms(
-            Box box, MeetingPart part, Floors floors, JournalFile file, RegisterHash register) {
+            Box box, MeetingPart part, Floors floors, JournalFile journalFile, RegisterHash register) {
         this.box = box;
         this.part = part;
         this.floors = floors;
-        this.file = file;
+        this.journalFile = journalFile;
         this.register = register;
     }
 
@@ -72,7 +72,7 @@ final class MeetingTerms implements MemberTerms {
     /** The proxies at the vote's start. An excluded member cannot be a proxy holder. */
     @Override
     public Map<UUID, List<Delegation>> proxies() {
-        Map<UUID, UUID> proxies = file.journal().proxiesAt(box.startsAt());
+        Map<UUID, UUID> proxies = journalFile.journal().proxiesAt(box.startsAt());
         Scope scope = new Scope.Proposal(box.proposalId());
         return proxies.entrySet().stream()
                 .filter(proxy -> mayVote(proxy.getValue()))
@@ -91,7 +91,7 @@ final class MeetingTerms implements MemberTerms {
     /** Asks user-service to distinguish holders who have left from members without weight. */
     @Override
     public Set<UUID> voidProxies(Set<UUID> withWeight, ElectorateApi users) {
-        Map<UUID, UUID> proxies = new HashMap<>(file.journal().proxiesAt(box.startsAt()));
+        Map<UUID, UUID> proxies = new HashMap<>(journalFile.journal().proxiesAt(box.startsAt()));
         proxies.values().removeAll(withWeight);
         Set<UUID> members =
                 proxies.values().stream()
@@ -123,7 +123,7 @@ final class MeetingTerms implements MemberTerms {
     @Override
     public VoteRecord described(VoteRecord electorate) {
         return MeetingRecords.electorate(
-                electorate, part.excluded(), file.size(), excludedWeight, register.hash());
+                electorate, part.excluded(), journalFile.size(), excludedWeight, register.hash());
     }
 
     private boolean mayVote(UUID memberId) {

@@ -35,7 +35,7 @@ class OpenVotes {
     private static final int BYTES_OF_A_SPACE = 40;
     private static final int WALLET_ID_VERSION = 8;
 
-    private final TieredCache<UUID, List<UUID>> votedIn;
+    private final TieredCache<UUID, List<UUID>> voterSpacesCache;
     private final MemberChanges changes;
     private final InviteeService invitees;
     private final ReplicaReads reads;
@@ -52,7 +52,7 @@ class OpenVotes {
         this.reads = reads;
         this.clock = clock;
         // Needed only for spaces that the person has left, so membership changes invalidate it.
-        votedIn =
+        voterSpacesCache =
                 caches.create(
                         CacheSpec.<UUID, List<UUID>>named("voter-spaces")
                                 .keyedBy("a user's id", UUID::fromString)
@@ -112,7 +112,7 @@ class OpenVotes {
         Set<UUID> spaceIds =
                 new HashSet<>(
                         !isWallet && changes.isCacheUsable() && !joined.isEmpty()
-                                ? votedIn.get(voterId).orElseThrow()
+                                ? voterSpacesCache.get(voterId).orElseThrow()
                                 : reads.read(connection -> VoterSpaces.of(connection, voterId)));
         joined.forEach(space -> spaceIds.add(space.spaceId()));
         return spaceIds;

@@ -54,8 +54,8 @@ public class PendingVotes {
                                         last.vote().endsAt(),
                                         last.vote().spaceId(),
                                         last.vote().proposalId()));
-        Map<UUID, Boolean> isOpen = new HashMap<>();
-        joined.forEach(space -> isOpen.put(space.spaceId(), true));
+        Map<UUID, Boolean> isVisibleBySpace = new HashMap<>();
+        joined.forEach(space -> isVisibleBySpace.put(space.spaceId(), true));
         List<UUID> delegated = delegates.among(page.items(), voterId);
         List<PendingVote> visible =
                 page.items().stream()
@@ -66,7 +66,7 @@ public class PendingVotes {
                                         ? vote.votedByDelegate()
                                         : vote)
                         .filter(vote ->
-                                isOpen.computeIfAbsent(
+                                isVisibleBySpace.computeIfAbsent(
                                         vote.spaceId(), space -> access.isOpenTo(space, voterId)))
                         .toList();
         return new Page<>(titled(visible), page.nextCursor());

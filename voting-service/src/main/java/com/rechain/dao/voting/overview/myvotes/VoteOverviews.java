@@ -50,17 +50,17 @@ class VoteOverviews {
         List<OpenVote> all = rows.open();
         List<OpenVote> votable = all.stream().filter(OpenVote::canVote).toList();
         // If there are too many open votes, query each list separately for those that end first.
-        boolean isCrowded = rows.isTruncated();
+        boolean hasTooManyOpen = rows.isTruncated();
         Page<PendingVote> waiting =
                 pending.page(
                         userId,
                         joined,
-                        isCrowded
+                        hasTooManyOpen
                                 ? open.pending(userId, joined, null, PageLimit.DEFAULT + 1)
                                 : votable,
                         PageLimit.DEFAULT);
-        List<IneligibleVote> others =
-                isCrowded ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
+        List<IneligibleVote> ineligibleVotes =
+                hasTooManyOpen ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
         List<MyVotes.Cast> newest = rows.cast().stream().limit(PageLimit.DEFAULT).toList();
         List<MyVote> cast =
                 voted
@@ -72,7 +72,7 @@ class VoteOverviews {
         return new VoteOverview(
                 waiting,
                 cast,
-                spaces.isPresent() ? others : null,
+                spaces.isPresent() ? ineligibleVotes : null,
                 summaries(userId, waiting.items(), cast));
     }
 

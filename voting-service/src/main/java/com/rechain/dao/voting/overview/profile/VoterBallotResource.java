@@ -115,7 +115,7 @@ public class VoterBallotResource {
                     Optional.of(
                             PlatformProblem.NOT_FOUND.with(
                                     "There is no such space, or you may not see it."));
-            case Membership.Unknown _ -> Optional.of(SpaceRoles.unknown());
+            case Membership.Unknown _ -> Optional.of(SpaceRoles.membershipUnavailable());
         };
     }
 }

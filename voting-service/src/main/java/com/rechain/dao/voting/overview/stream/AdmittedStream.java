@@ -20,7 +20,7 @@ public final class AdmittedStream {
     private final StreamEvent first;
     private final LiveVotes votes;
     private final Runnable releaseSlot;
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
 
     /** {@code first} is the topic's newest event, which is sent when the stream begins. */
     AdmittedStream(
@@ -47,14 +47,14 @@ public final class AdmittedStream {
         response.setChunked(true);
         viewer.begin(first);
         votes.join(topic, viewer);
-        if (over.get()) {
+        if (hasEnded.get()) {
             // The stream ended before it joined.
             votes.leave(topic, viewer);
         }
     }
 
     private void end() {
-        if (over.compareAndSet(false, true)) {
+        if (hasEnded.compareAndSet(false, true)) {
             votes.leave(topic, viewer);
             releaseSlot.run();
         }

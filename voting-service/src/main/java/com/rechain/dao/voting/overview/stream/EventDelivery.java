@@ -26,9 +26,9 @@ public class EventDelivery {
     /**
      * How many viewers are checked at once, so that other calls to user-service are not held up.
      */
-    private static final int CHECKS = 4;
+    private static final int MAX_PARALLEL_CHECKS = 4;
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
     private final BoxAccess access;
     private final Memberships members;
@@ -70,7 +70,7 @@ public class EventDelivery {
         List<? extends Future<?>> checked;
         // Closing the executor waits for all checks.
         try (ExecutorService checks =
-                Executors.newFixedThreadPool(CHECKS, Thread.ofVirtual().factory())) {
+                Executors.newFixedThreadPool(MAX_PARALLEL_CHECKS, Thread.ofVirtual().factory())) {
             checked =
                     viewers.stream()
                             .map(viewer -> checks.submit(() -> check(proposalId, viewer, event)))
@@ -87,7 +87,7 @@ public class EventDelivery {
         if (access.find(proposalId, userId(viewer)).isPresent()) {
             viewer.offer(event);
         } else {
-            viewer.end(SOON);
+            viewer.end(RECONNECT_DELAY);
         }
     }
 

@@ -33,8 +33,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class LiveVotes {
     private static final Logger LOG = Logger.getLogger(LiveVotes.class);
-    private static final long LOOK_EVERY_MILLIS = 100;
-    private static final int READ_TOGETHER = 50;
+    private static final long POLL_INTERVAL_MILLIS = 100;
+    private static final int READ_BATCH_SIZE = 50;
 
     /** Each reader uses one database connection at a time. */
     private static final int READERS = 2;
@@ -78,8 +78,8 @@ public class LiveVotes {
     void start(@Observes StartupEvent event) {
         metrics.watch(streams);
         caches.observe(this::onChanged);
-        every(LOOK_EVERY_MILLIS, this::poll);
-        every(config.heartbeat().toMillis() / OpenStreams.PARTS, streams::beatNext);
+        every(POLL_INTERVAL_MILLIS, this::poll);
+        every(config.heartbeat().toMillis() / OpenStreams.PARTS, streams::sendHeartbeatsToNextBucket);
     }
 
     /** Ends all streams, because the shutdown waits for running requests. */
@@ -164,8 +164,8 @@ public class LiveVotes {
                 due.add(feed);
             }
         }
-        for (int from = 0; from < due.size(); from += READ_TOGETHER) {
-            List<VoteFeed> some = due.subList(from, Math.min(due.size(), from + READ_TOGETHER));
+        for (int from = 0; from < due.size(); from += READ_BATCH_SIZE) {
+            List<VoteFeed> some = due.subList(from, Math.min(due.size(), from + READ_BATCH_SIZE));
             readers.execute(() -> updateAll(some));
         }
     }

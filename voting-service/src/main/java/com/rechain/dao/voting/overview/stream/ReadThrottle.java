@@ -10,18 +10,18 @@ import java.time.Duration;
 final class ReadThrottle {
     private final long pause;
     private final long refresh;
-    private boolean began;
+    private boolean hasEverRead;
     private boolean reading;
-    private long beganAt;
+    private long lastReadNanos;
 
     /** The latest read includes every commit up to this one. */
-    private long included;
+    private long includedCommit;
 
     /** The latest commit that was announced. */
-    private long newest;
+    private long newestCommit;
 
     /** The first announced commit that no read includes; 0 if there is none. */
-    private long oldest;
+    private long oldestUnreadCommit;
 
     ReadThrottle(Duration pause, Duration refresh) {
         this.pause = pause.toNanos();
@@ -30,9 +30,9 @@ final class ReadThrottle {
 
     /** Notes an announced change. Does nothing if the latest read includes it. */
     synchronized void recordChange(long commit) {
-        if (commit > included) {
-            newest = Math.max(newest, commit);
-            oldest = oldest == 0 ? commit : Math.min(oldest, commit);
+        if (commit > includedCommit) {
+            newestCommit = Math.max(newestCommit, commit);
+            oldestUnreadCommit = oldestUnreadCommit == 0 ? commit : Math.min(oldestUnreadCommit, commit);
         }
     }
 
@@ -41,13 +41,13 @@ final class ReadThrottle {
      * #endRead} or {@link #failRead} afterwards.
      */
     synchronized boolean tryBeginRead(long now) {
-        long minInterval = oldest == 0 ? refresh : pause;
-        if (reading || (began && now - beganAt < minInterval)) {
+        long minInterval = oldestUnreadCommit == 0 ? refresh : pause;
+        if (reading || (hasEverRead && now - lastReadNanos < minInterval)) {
             return false;
         }
-        began = true;
+        hasEverRead = true;
         reading = true;
-        beganAt = now;
+        lastReadNanos = now;
         return true;
     }
 
@@ -57,10 +57,10 @@ final class ReadThrottle {
      */
     synchronized long endRead(long version) {
         reading = false;
-        included = Math.max(included, version);
-        long shown = oldest <= included ? oldest : 0;
+        includedCommit = Math.max(includedCommit, version);
+        long shown = oldestUnreadCommit <= includedCommit ? oldestUnreadCommit : 0;
         if (shown != 0) {
-            oldest = newest > included ? newest : 0;
+            oldestUnreadCommit = newestCommit > includedCommit ? newestCommit : 0;
         }
         return shown;
     }
@@ -72,6 +72,6 @@ final class ReadThrottle {
 
     /** Whether no read is running or has begun within the last pause. */
     synchronized boolean isResting(long now) {
-        return began && !reading && now - beganAt >= pause;
+        return hasEverRead && !reading && now - lastReadNanos >= pause;
     }
 }

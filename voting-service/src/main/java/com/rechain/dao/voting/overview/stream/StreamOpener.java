@@ -27,8 +27,8 @@ import java.util.concurrent.ThreadLocalRandom;
 @ApplicationScoped
 public class StreamOpener {
     private static final String FORWARDED_FOR = "X-Forwarded-For";
-    private static final Duration LATER = Duration.ofSeconds(30);
-    private static final int SPREAD_SECONDS = 5;
+    private static final Duration CALLER_RETRY_AFTER = Duration.ofSeconds(30);
+    private static final int MAX_RETRY_AFTER_SECONDS = 5;
 
     private final LiveVotes votes;
     private final StreamMetrics metrics;
@@ -122,14 +122,14 @@ public class StreamOpener {
                             PlatformProblem.TOO_MANY_REQUESTS
                                     .with(
                                             "You watch too many votes at once. Close some of them, or read the tally instead.")
-                                    .retryAfter(LATER));
+                                    .retryAfter(CALLER_RETRY_AFTER));
         };
     }
 
     private static Problem full() {
         // The delay is random, so that clients that were refused together do not come back
         // together.
-        int seconds = 1 + ThreadLocalRandom.current().nextInt(SPREAD_SECONDS);
+        int seconds = 1 + ThreadLocalRandom.current().nextInt(MAX_RETRY_AFTER_SECONDS);
         return PlatformProblem.UNAVAILABLE
                 .with("Too many people are watching votes at the moment. Read the tally instead.")
                 .retryAfter(Duration.ofSeconds(seconds));

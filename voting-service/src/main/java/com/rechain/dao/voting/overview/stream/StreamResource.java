@@ -41,7 +41,7 @@ public class StreamResource {
     private static final String LAST_EVENT = "Last-Event-ID";
 
     private final BoxAccess access;
-    private final HiddenTallyCheck sealCheck;
+    private final HiddenTallyCheck hiddenTallyCheck;
     private final LiveVotes votes;
     private final StreamOpener streams;
     private final OwnEvents own;
@@ -49,14 +49,14 @@ public class StreamResource {
 
     StreamResource(
             BoxAccess access,
-            HiddenTallyCheck sealCheck,
+            HiddenTallyCheck hiddenTallyCheck,
             LiveVotes votes,
             StreamOpener streams,
             OwnEvents own,
             CurrentCaller caller) {
         this.own = own;
         this.access = access;
-        this.sealCheck = sealCheck;
+        this.hiddenTallyCheck = hiddenTallyCheck;
         this.votes = votes;
         this.streams = streams;
         this.caller = caller;
@@ -106,18 +106,18 @@ public class StreamResource {
         if (box.isEmpty()) {
             return CacheableResponses.noProposal();
         }
-        Optional<Problem> sealed = sealCheck.refusal(box.get(), "tally");
+        Optional<Problem> sealed = hiddenTallyCheck.refusal(box.get(), "tally");
         if (sealed.isPresent()) {
             return ProblemResponses.of(sealed.get());
         }
-        String shown = lastEvent == null ? "" : lastEvent;
+        String lastEventId = lastEvent == null ? "" : lastEvent;
         StreamEvent newest = votes.newest(box.get());
         // A caller with only a ballot link must not learn about other votes.
         Optional<Caller> voter = watcher.filter(one -> withStatus && !one.hasBallotLink());
         if (voter.isPresent()) {
             newest = own.before(newest, box.get(), voter.get(), withPending);
-            shown = "";
+            lastEventId = "";
         }
-        return streams.respond(votes.topic(box.get()), request, watcher, newest, shown);
+        return streams.respond(votes.topic(box.get()), request, watcher, newest, lastEventId);
     }
 }

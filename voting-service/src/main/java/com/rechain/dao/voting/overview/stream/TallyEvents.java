@@ -30,7 +30,7 @@ public class TallyEvents {
     private final VoteChanges changes;
     private final Announcements announcements;
     private final Clock clock;
-    private final AtomicLong events = new AtomicLong();
+    private final AtomicLong eventCounter = new AtomicLong();
 
     /** Caches the last event of each running vote until a ballot is announced or the vote ends. */
     private final Cache<UUID, Running> running =
@@ -65,12 +65,12 @@ public class TallyEvents {
             return event(tallies.read(box, required));
         }
         long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));
-        Running held = running.getIfPresent(box.proposalId());
-        if (held != null
-                && held.event().version() > changedAt
-                && held.event().version() >= required
-                && clock.instant().isBefore(held.endsAt())) {
-            return held.event();
+        Running cached = running.getIfPresent(box.proposalId());
+        if (cached != null
+                && cached.event().version() > changedAt
+                && cached.event().version() >= required
+                && clock.instant().isBefore(cached.endsAt())) {
+            return cached.event();
         }
         return keep(tallies.readFromReplica(box, Math.max(required, changedAt)));
     }
@@ -87,8 +87,8 @@ public class TallyEvents {
     }
 
     private boolean hasChanged(UUID proposalId) {
-        Running held = running.getIfPresent(proposalId);
-        return held != null && held.event().version() <= changes.changedAt(proposalId);
+        Running cached = running.getIfPresent(proposalId);
+        return cached != null && cached.event().version() <= changes.changedAt(proposalId);
     }
 
     private StreamEvent keep(TallyReading read) {
@@ -102,7 +102,7 @@ public class TallyEvents {
     private StreamEvent event(TallyReading read) {
         return StreamEvent.of(
                 StreamEvent.idOf(json.write(read.view().withoutTime())),
-                events.incrementAndGet(),
+                eventCounter.incrementAndGet(),
                 read.version(),
                 json.write(read.view()),
                 read.isFinal());

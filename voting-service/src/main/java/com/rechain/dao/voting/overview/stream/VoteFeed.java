@@ -14,7 +14,7 @@ final class VoteFeed {
     private final ReadThrottle pace;
     private final Set<StreamSubscriber> viewers = ConcurrentHashMap.newKeySet();
     private volatile @Nullable StreamEvent newest;
-    private volatile long delivered;
+    private volatile long deliveredNumber;
 
     /** The source of tallies. */
     interface Source {
@@ -94,10 +94,10 @@ final class VoteFeed {
     /** The newest event, if it has not been delivered yet; otherwise null. */
     @Nullable StreamEvent undelivered() {
         StreamEvent known = newest;
-        return known == null || known.number() == delivered ? null : known;
+        return known == null || known.number() == deliveredNumber ? null : known;
     }
 
     void markDelivered(StreamEvent event) {
-        delivered = event.number();
+        deliveredNumber = event.number();
     }
 }

@@ -14,7 +14,7 @@ import java.util.UUID;
 record ListedVote(Box box, BoxStatus status, Eligible eligible) {
     private static final Set<SystemName> WITH_A_COUNTER_PER_OPTION =
             Set.of(SystemName.BASIC, SystemName.OPTIMISTIC, SystemName.SINGLE_CHOICE);
-    private static final Set<QuorumBase> OF_WEIGHT =
+    private static final Set<QuorumBase> QUORUMS_BY_WEIGHT =
             Set.of(QuorumBase.CAST, QuorumBase.FOR_ABSTAIN, QuorumBase.FOR, QuorumBase.AGAINST);
 
     /** Where a vote's current figures come from. */
@@ -65,6 +65,6 @@ record ListedVote(Box box, BoxStatus status, Eligible eligible) {
      */
     private boolean isCheapToCount() {
         return WITH_A_COUNTER_PER_OPTION.contains(box.rules().system())
-                && (!status.delegated() || OF_WEIGHT.contains(box.rules().quorum().base()));
+                && (!status.delegated() || QUORUMS_BY_WEIGHT.contains(box.rules().quorum().base()));
     }
 }

@@ -23,14 +23,14 @@ class OwnBallots {
     /**
      * The cache's size in entries of about 20 bytes: one per caller and vote, plus ten per caller.
      */
-    private static final int MAX_ANSWERS = 500_000;
+    private static final int MAX_ENTRIES = 500_000;
 
-    private static final int MAX_OF_A_CALLER = 500;
+    private static final int MAX_VOTES_PER_CALLER = 500;
 
     private final Cache<UUID, Known> known =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
-                    .maximumWeight(MAX_ANSWERS)
+                    .maximumWeight(MAX_ENTRIES)
                     .<UUID, Known>weigher((_, one) -> 10 + one.voted().size())
                     .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
                     .build();
@@ -48,24 +48,24 @@ class OwnBallots {
 
     /** Returns a test of whether the caller has a ballot, valid for these votes. */
     Predicate<UUID> among(UUID callerId, List<UUID> ids) {
-        long required = freshness.required();
-        Known held = known.getIfPresent(callerId);
-        if (held == null
-                || held.version() <= Math.max(required, writes.unchangedSince(callerId))
-                || (held.voted().size() > MAX_OF_A_CALLER
-                        && !held.voted().keySet().containsAll(ids))) {
-            held = new Known(Long.MAX_VALUE, Map.of());
+        long requiredMicros = freshness.required();
+        Known cached = known.getIfPresent(callerId);
+        if (cached == null
+                || cached.version() <= Math.max(requiredMicros, writes.unchangedSince(callerId))
+                || (cached.voted().size() > MAX_VOTES_PER_CALLER
+                        && !cached.voted().keySet().containsAll(ids))) {
+            cached = new Known(Long.MAX_VALUE, Map.of());
         }
         Map<UUID, Boolean> voted =
-                held.voted().keySet().containsAll(ids)
-                        ? held.voted()
-                        : load(callerId, ids, held, required);
+                cached.voted().keySet().containsAll(ids)
+                        ? cached.voted()
+                        : load(callerId, ids, cached, requiredMicros);
         return id -> voted.getOrDefault(id, false);
     }
 
-    private Map<UUID, Boolean> load(UUID callerId, List<UUID> ids, Known before, long required) {
+    private Map<UUID, Boolean> load(UUID callerId, List<UUID> ids, Known before, long requiredMicros) {
         Versioned<List<UUID>> found =
-                reads.read(required, connection -> SummaryRows.voted(connection, callerId, ids));
+                reads.read(requiredMicros, connection -> SummaryRows.voted(connection, callerId, ids));
         Map<UUID, Boolean> voted = new HashMap<>(before.voted());
         ids.forEach(id -> voted.put(id, found.value().contains(id)));
         known.put(

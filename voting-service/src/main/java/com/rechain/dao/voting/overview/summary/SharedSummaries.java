@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public class SharedSummaries {
     private static final long RELOAD_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
     private static final Duration TTL = Duration.ofSeconds(1);
-    private static final int BYTES = 1_500;
+    private static final int BYTES_PER_SUMMARY = 1_500;
     private static final long MAX_BYTES = 16L << 20;
 
     private final TieredCache<UUID, Summarized> cache;
@@ -92,7 +92,7 @@ public class SharedSummaries {
                 caches.create(
                         CacheSpec.<UUID, Summarized>named("vote-summaries")
                                 .keyedBy("a proposal's id", UUID::fromString)
-                                .holding("how its vote stands", BYTES)
+                                .holding("how its vote stands", BYTES_PER_SUMMARY)
                                 .living(TTL)
                                 .keptUnderLease()
                                 .upTo(MAX_BYTES)
@@ -106,8 +106,8 @@ public class SharedSummaries {
     Collection<Summarized> find(List<UUID> ids) {
         Instant now = clock.instant();
         return freshness
-                .fromCache(required ->
-                        cache.getAll(ids, required, entry -> isUsable(entry, now), loader))
+                .fromCache(requiredMicros ->
+                        cache.getAll(ids, requiredMicros, entry -> isUsable(entry, now), loader))
                 .values();
     }
 
@@ -115,9 +115,9 @@ public class SharedSummaries {
      * Reads the tallies of running votes in one batch, and refreshes their cached summaries. Omits
      * votes whose tally needs more than their counters.
      */
-    public List<TallyReading> readTallies(List<UUID> ids, long required) {
+    public List<TallyReading> readTallies(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Figures> read = reads.read(required, connection -> figures(connection, ids, now));
+        Versioned<Figures> read = reads.read(requiredMicros, connection -> figures(connection, ids, now));
         Instant asOf = Micros.toInstant(read.version());
         List<TallyReading> readings = new ArrayList<>();
         for (ListedVote vote : read.value().votes()) {
@@ -149,9 +149,9 @@ public class SharedSummaries {
                 || now.isBefore(steadyUntil(entry.find().orElseThrow()));
     }
 
-    private Versioned<Map<UUID, Summarized>> load(List<UUID> ids, long required) {
+    private Versioned<Map<UUID, Summarized>> load(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Figures> read = reads.read(required, connection -> figures(connection, ids, now));
+        Versioned<Figures> read = reads.read(requiredMicros, connection -> figures(connection, ids, now));
         List<ListedVote> votes = read.value().votes();
         Map<UUID, UUID> authorIds = authors.find(votes.stream().map(ListedVote::id).toList());
         Map<UUID, Summarized> found = new HashMap<>();

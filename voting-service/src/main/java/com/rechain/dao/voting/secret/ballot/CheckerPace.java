@@ -14,15 +14,15 @@ final class CheckerPace {
     private static final int PAUSE_PER_WORK = 3;
     private static final Duration MAX_PAUSE = Duration.ofMillis(300);
     static final Duration LAST_MINUTE = Duration.ofMinutes(1);
-    private static final Duration HURRY = Duration.ofSeconds(2);
+    private static final Duration NO_PAUSE_PERIOD = Duration.ofSeconds(2);
 
     private final AtomicBoolean sawOpenBallot = new AtomicBoolean();
     private final Ticker clock;
-    private volatile long hurryUntil;
+    private volatile long noPauseUntilNanos;
 
     CheckerPace(Ticker clock) {
         this.clock = clock;
-        hurryUntil = clock.read();
+        noPauseUntilNanos = clock.read();
     }
 
     void noteOpenBallot() {
@@ -35,12 +35,12 @@ final class CheckerPace {
     /** Suspends the pauses in a vote's last minute, so that queued ballots are checked in time. */
     void noteSecretBallot(Duration untilEnd) {
         if (untilEnd.compareTo(LAST_MINUTE) <= 0) {
-            hurryUntil = clock.read() + HURRY.toNanos();
+            noPauseUntilNanos = clock.read() + NO_PAUSE_PERIOD.toNanos();
         }
     }
 
     long pauseNanosAfter(long workNanos) {
-        return sawOpenBallot.getAndSet(false) && clock.read() - hurryUntil >= 0
+        return sawOpenBallot.getAndSet(false) && clock.read() - noPauseUntilNanos >= 0
                 ? Math.min(PAUSE_PER_WORK * workNanos, MAX_PAUSE.toNanos())
                 : 0;
     }

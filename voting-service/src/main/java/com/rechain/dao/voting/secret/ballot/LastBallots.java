@@ -21,7 +21,7 @@ class LastBallots {
     private static final Logger LOG = Logger.getLogger(LastBallots.class);
 
     /** The hold begins this long before the end, so that one late scheduler run does no harm. */
-    private static final Duration AHEAD = Duration.ofSeconds(2);
+    private static final Duration HOLD_BEFORE_END = Duration.ofSeconds(2);
 
     private static final Duration HOLD = Duration.ofSeconds(4);
 
@@ -65,7 +65,7 @@ class LastBallots {
             // Keep the scheduler at full rate; an idle instance would skip runs.
             activity.recordUse();
             Instant now = clock.instant();
-            if (now.plus(AHEAD).isAfter(ballots.endsAt())) {
+            if (now.plus(HOLD_BEFORE_END).isAfter(ballots.endsAt())) {
                 hold(proposalId, now.plus(HOLD));
             }
         });

@@ -29,7 +29,7 @@ class ProofPool {
     private static final int LAST_MINUTE_BACKLOG = 60_000;
 
     private final ExecutorService threads;
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final AtomicInteger queuedAnswers = new AtomicInteger();
     private final int backlog;
     private final Counter paused;
     private final CheckerPace pace = new CheckerPace(Ticker.systemTicker());
@@ -59,7 +59,7 @@ class ProofPool {
             return false;
         }
         boolean hasRoom =
-                waiting.addAndGet(answers)
+                queuedAnswers.addAndGet(answers)
                         <= (isLastChance ? Math.max(backlog, LAST_MINUTE_BACKLOG) : backlog);
         if (!hasRoom) {
             release(voterId, answers);
@@ -68,7 +68,7 @@ class ProofPool {
     }
 
     void release(UUID voterId, int answers) {
-        waiting.addAndGet(-answers);
+        queuedAnswers.addAndGet(-answers);
         voters.remove(voterId);
     }
 

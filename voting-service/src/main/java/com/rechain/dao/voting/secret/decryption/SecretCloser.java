@@ -32,8 +32,8 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class SecretCloser {
     private static final Logger LOG = Logger.getLogger(SecretCloser.class);
-    private static final Duration CLAIM = Duration.ofMinutes(3);
-    private static final Duration PAUSE = Duration.ofMinutes(1);
+    private static final Duration CLAIM_DURATION = Duration.ofMinutes(3);
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private final Primary primary;
     private final Boxes boxes;
@@ -79,7 +79,7 @@ public class SecretCloser {
         for (UUID proposalId :
                 primary.call(connection -> SecretElectionRows.due(connection, clock.instant()))) {
             Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-            Instant until = now.plus(CLAIM);
+            Instant until = now.plus(CLAIM_DURATION);
             if (primary.call(
                     connection -> SecretElectionRows.claim(connection, proposalId, now, until))) {
                 Instant next = tryToAdvance(proposalId, now);
@@ -91,7 +91,7 @@ public class SecretCloser {
 
     /** Runs the vote's next step; returns when it is due again. */
     private Instant tryToAdvance(UUID proposalId, Instant now) {
-        Instant later = now.plus(PAUSE);
+        Instant later = now.plus(RETRY_DELAY);
         try {
             BoxStatus status =
                     primary.call(connection -> BoxRows.status(connection, proposalId))

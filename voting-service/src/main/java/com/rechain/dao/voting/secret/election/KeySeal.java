@@ -23,13 +23,13 @@ import javax.crypto.spec.SecretKeySpec;
 @ApplicationScoped
 public class KeySeal {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int NONCE = 12;
-    private static final int BITS = 256;
+    private static final int NONCE_BYTES = 12;
+    private static final int KEY_BITS = 256;
 
-    private final List<SecretKeySpec> seals;
+    private final List<SecretKeySpec> encryptionKeys;
 
     KeySeal(SecretBallotConfig config, InternalConfig internal) {
-        seals =
+        encryptionKeys =
                 Stream.concat(
                                 config.secrets().orElse(List.of()).stream(),
                                 Stream.of(internal.secret().orElse("")))
@@ -42,12 +42,12 @@ public class KeySeal {
     }
 
     byte[] seal(UUID proposalId, ElectionKeys keys) {
-        byte[] nonce = new byte[NONCE];
+        byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
-        byte[] both = keys.serverKey().shiftLeft(BITS).or(keys.ofCredentials()).toByteArray();
+        byte[] both = keys.serverKey().shiftLeft(KEY_BITS).or(keys.ofCredentials()).toByteArray();
         byte[] sealed =
-                apply(Cipher.ENCRYPT_MODE, seals.getFirst(), proposalId, nonce, both).orElseThrow();
-        return ByteBuffer.allocate(NONCE + sealed.length).put(nonce).put(sealed).array();
+                apply(Cipher.ENCRYPT_MODE, encryptionKeys.getFirst(), proposalId, nonce, both).orElseThrow();
+        return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
     }
 
     /**
@@ -56,10 +56,10 @@ public class KeySeal {
      * @throws IllegalStateException if none of the configured secrets fits
      */
     public ElectionKeys open(UUID proposalId, byte[] stored) {
-        byte[] nonce = Arrays.copyOf(stored, NONCE);
-        byte[] sealed = Arrays.copyOfRange(stored, NONCE, stored.length);
+        byte[] nonce = Arrays.copyOf(stored, NONCE_BYTES);
+        byte[] sealed = Arrays.copyOfRange(stored, NONCE_BYTES, stored.length);
         BigInteger both =
-                seals.stream()
+                encryptionKeys.stream()
                         .flatMap(seal ->
                                 apply(Cipher.DECRYPT_MODE, seal, proposalId, nonce, sealed)
                                         .stream())
@@ -70,7 +70,7 @@ public class KeySeal {
                                         "The keys of the secret vote "
                                                 + proposalId
                                                 + " are stored under a secret that is not configured. Add the earlier one to DAO_SECRET_BALLOTS_SECRETS."));
-        return new ElectionKeys(both.shiftRight(BITS), both.mod(BigInteger.ONE.shiftLeft(BITS)));
+        return new ElectionKeys(both.shiftRight(KEY_BITS), both.mod(BigInteger.ONE.shiftLeft(KEY_BITS)));
     }
 
     private static Optional<byte[]> apply(

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
     /** A validated ballot is compact JSON, with its credential within this many characters. */
-    private static final int HEAD = 256;
+    private static final int CREDENTIAL_WITHIN_CHARS = 256;
 
     private static final Pattern CREDENTIAL = Pattern.compile("\"credential\":\"([0-9a-f]{64})\"");
 
@@ -80,7 +80,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
     /** Starts the file with the counted ballots' credentials and their final weights. */
     private PublicDataWriter begin(OutputStream out, Election election, List<Count> counts) {
         SortedMap<String, BigInteger> weights = new TreeMap<>();
-        ballots(HEAD)
+        ballots(CREDENTIAL_WITHIN_CHARS)
                 .forEach(ballot -> {
                     Matcher credential = CREDENTIAL.matcher(ballot.text());
                     weights.put(credential.find() ? credential.group(1) : "", ballot.weight());

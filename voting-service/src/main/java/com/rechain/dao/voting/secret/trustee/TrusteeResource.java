@@ -230,7 +230,7 @@ public class TrusteeResource {
         List<Membership> all =
                 ids.stream().distinct().map(id -> users.membership(spaceId, id)).toList();
         if (all.contains(new Membership.Unknown())) {
-            return Optional.of(SpaceRoles.unknown());
+            return Optional.of(SpaceRoles.membershipUnavailable());
         }
         return all.size() < ids.size() || all.contains(new Membership.NotMember())
                 ? malformed("userIds", "members", "Name different members of this space.")

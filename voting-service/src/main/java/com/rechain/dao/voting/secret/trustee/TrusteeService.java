@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 @ApplicationScoped
 class TrusteeService {
     /** A trustee who has sent nothing for this long may have closed the page. */
-    private static final Duration AWAY = Duration.ofSeconds(15);
+    private static final Duration NOTIFY_AFTER_SILENCE = Duration.ofSeconds(15);
 
     private final Primary primary;
     private final Outbox outbox;
@@ -135,7 +135,7 @@ class TrusteeService {
             TrusteeRows.retire(connection, group.spaceId(), TrusteeGroup.State.READY);
             TrusteeRows.move(connection, group.spaceId(), group.id(), TrusteeGroup.State.READY);
         } else if (group.round().get() != sent) {
-            Instant since = clock.instant().minus(AWAY);
+            Instant since = clock.instant().minus(NOTIFY_AFTER_SILENCE);
             notifyTrustees(
                     group.spaceId(),
                     TrusteesNeeded.Task.CONTINUE,

@@ -101,7 +101,7 @@ class ContractSignatureCheck {
         return repeat(cast, claimed)
                 .or(() -> refusal(cast))
                 .<SignatureOutcome>map(SignatureOutcome.Skipped::new)
-                .orElseGet(() -> ask(cast.box(), claimed, ballot));
+                .orElseGet(() -> askContract(cast.box(), claimed, ballot));
     }
 
     /**
@@ -135,9 +135,9 @@ class ContractSignatureCheck {
                 : Optional.of(new CastOutcome.NotEligible());
     }
 
-    private SignatureOutcome ask(Box box, WalletSignature claimed, TokenBallot ballot) {
+    private SignatureOutcome askContract(Box box, WalletSignature claimed, TokenBallot ballot) {
         long chainId = Objects.requireNonNull(box.rules().token()).chainId();
-        List<SignedHash> types =
+        List<SignedHash> candidates =
                 Stream.concat(ballot.hashes(), Stream.of(ballot.withoutToken().hash()))
                         .map(hash ->
                                 new SignedHash(
@@ -147,7 +147,7 @@ class ContractSignatureCheck {
                                         claimed.hex()))
                         .toList();
         try {
-            Long block = acceptingBlock(types);
+            Long block = acceptingBlock(candidates);
             return block == null
                     ? new SignatureOutcome.Invalid()
                     : new SignatureOutcome.Valid(claimed.acceptedAt(block));
@@ -157,12 +157,12 @@ class ContractSignatureCheck {
         }
     }
 
-    private @Nullable Long acceptingBlock(List<SignedHash> types) {
-        Collection<Long> known = accepted.getAllPresent(types).values();
+    private @Nullable Long acceptingBlock(List<SignedHash> candidates) {
+        Collection<Long> known = accepted.getAllPresent(candidates).values();
         if (!known.isEmpty()) {
             return known.iterator().next();
         }
-        for (SignedHash request : types) {
+        for (SignedHash request : candidates) {
             ContractVerdict verdict = contracts.check(request);
             if (verdict.valid()) {
                 accepted.put(request, Objects.requireNonNull(verdict.blockNumber()));

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class HolderSource implements ElectorateSource {
     private final TokenRule token;
     private final @Nullable String symbol;
-    private final HolderPage first;
+    private final HolderPage firstPage;
     private final Function<UUID, HolderPage> pageAfter;
     private final Limits limits;
     private int copiedVoters;
@@ -51,12 +51,12 @@ final class HolderSource implements ElectorateSource {
     HolderSource(
             TokenRule token,
             @Nullable String symbol,
-            HolderPage first,
+            HolderPage firstPage,
             Function<UUID, HolderPage> pageAfter,
             Limits limits) {
         this.token = token;
         this.symbol = symbol;
-        this.first = first;
+        this.firstPage = firstPage;
         this.pageAfter = pageAfter;
         this.limits = limits;
     }
@@ -69,15 +69,15 @@ final class HolderSource implements ElectorateSource {
     @Override
     public ElectorateBlock block() {
         return new ElectorateBlock(
-                first.block().number(), first.block().hash(), first.block().time());
+                firstPage.block().number(), firstPage.block().hash(), firstPage.block().time());
     }
 
     @Override
     public VoteRecord described(VoteRecord electorate) {
         return electorate
-                .with("blockNumber", first.block().number())
-                .with("blockHash", first.block().hash())
-                .with("blockTime", first.block().time());
+                .with("blockNumber", firstPage.block().number())
+                .with("blockHash", firstPage.block().hash())
+                .with("blockTime", firstPage.block().time());
     }
 
     @Override
@@ -135,12 +135,12 @@ final class HolderSource implements ElectorateSource {
 
     /** Calls the action with each page and the id after which that page begins. */
     private void eachPage(ElectorateSink sink, BiConsumer<HolderPage, UUID> action) {
-        action.accept(first, Ids.BEFORE_ALL);
-        UUID after = first.next();
+        action.accept(firstPage, Ids.BEFORE_ALL);
+        UUID after = firstPage.next();
         while (after != null) {
             sink.keepLease();
             HolderPage page = pageAfter.apply(after);
-            if (!page.block().equals(first.block())) {
+            if (!page.block().equals(firstPage.block())) {
                 throw new IllegalStateException("user-service sent pages of different blocks");
             }
             action.accept(page, after);

@@ -30,7 +30,7 @@ class LogPlacementIT {
                                 LogRecordRows.find(connection, id, VoteRecord.Kind.CANCELED))
                         .orElseThrow();
 
-        Votes.await(() -> placement.awaitPlaces(id, kinds, () -> {}));
+        Votes.await(() -> placement.awaitPositions(id, kinds, () -> {}));
 
         Optional<Long> position =
                 primary.call(connection -> LogEntryRows.position(connection, entry));

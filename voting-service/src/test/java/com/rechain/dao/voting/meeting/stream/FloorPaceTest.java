@@ -17,7 +17,7 @@ class FloorPaceTest {
     @Test
     void aBallotWithinThePauseIsCountedAtItsEnd() {
         assertThat(pace.tryStartUpdate(3, false, true)).isFalse();
-        assertThat(pace.untilCounts(3)).isEqualTo(7);
+        assertThat(pace.nanosUntilCounts(3)).isEqualTo(7);
         assertThat(pace.tryStartUpdate(10, false, false)).isTrue();
     }
 

@@ -37,12 +37,12 @@ public enum CacheResult {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public CharSequence field() {
+    public CharSequence headerValue() {
         return field;
     }
 
     /** The {@code Cache-Status} value for a response that is {@code seconds} stale. */
-    public CharSequence field(long seconds) {
+    public CharSequence headerValue(long seconds) {
         return field + "; ttl=-" + seconds;
     }
 }

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class PurgeHistory {
     private static final int MAX_TAGS = 50_000;
 
-    private final Map<String, Long> lastByTag = new ConcurrentHashMap<>();
+    private final Map<String, Long> lastPurgeByTag = new ConcurrentHashMap<>();
     // Written after the tags, so that a thread that sees the new number also sees the tags.
     private volatile long count;
-    private volatile long lastOfAll;
+    private volatile long lastFullPurge;
     private volatile boolean received;
 
     /** The number of purges so far. */
@@ -38,10 +38,10 @@ public final class PurgeHistory {
     /** Outdates all responses with one of {@code tags} that have been requested so far. */
     public synchronized void purge(Collection<String> tags) {
         long number = count + 1;
-        if (lastByTag.size() + tags.size() > MAX_TAGS) {
+        if (lastPurgeByTag.size() + tags.size() > MAX_TAGS) {
             outdateAll(number);
         } else {
-            tags.forEach(tag -> lastByTag.put(tag, number));
+            tags.forEach(tag -> lastPurgeByTag.put(tag, number));
         }
         count = number;
     }
@@ -56,18 +56,18 @@ public final class PurgeHistory {
     /** Whether one of {@code tags}, or everything, was purged after purge {@code number}. */
     public boolean purgedSince(long number, String... tags) {
         for (String tag : tags) {
-            Long last = lastByTag.get(tag);
+            Long last = lastPurgeByTag.get(tag);
             if (last != null && last > number) {
                 return true;
             }
         }
         // Read after the tags, because outdateAll writes this before it clears them.
-        return lastOfAll > number;
+        return lastFullPurge > number;
     }
 
     private void outdateAll(long number) {
-        lastOfAll = number;
-        lastByTag.clear();
+        lastFullPurge = number;
+        lastPurgeByTag.clear();
     }
 
     /** Splits a list of tags with commas between them, as in {@code Cache-Tag}. */

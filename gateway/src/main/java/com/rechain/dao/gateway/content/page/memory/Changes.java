@@ -64,16 +64,16 @@ public final class Changes {
      * Whether the leases for user-service and for memberships are both valid. If not, cached parts
      * must not be used.
      */
-    public boolean areKnown() {
+    public boolean hasValidLeases() {
         return lease(Service.USER).isSettled() && members.isCurrent();
     }
 
     /** Whether a response requested at the given time reflects all changes to its tags. */
-    boolean isCurrent(Service service, long askedAt, List<String> tags) {
-        long completeSince = lease(service).completeSince();
-        return completeSince != Long.MAX_VALUE
-                && completeSince * 1_000 - askedAt < 0
-                && !times.changedSince(askedAt - SETTLING_NANOS, tags);
+    boolean isCurrent(Service service, long requestedAtNanos, List<String> tags) {
+        long completeSinceMicros = lease(service).completeSince();
+        return completeSinceMicros != Long.MAX_VALUE
+                && completeSinceMicros * 1_000 - requestedAtNanos < 0
+                && !times.changedSince(requestedAtNanos - SETTLING_NANOS, tags);
     }
 
     long now() {

@@ -71,7 +71,7 @@ public final class LeaseHolder implements Subscriber {
         String[] words = message.split(" ", 4);
         switch (words[0]) {
             case "beat" -> onHeartbeat(words[1], Long.parseLong(words[2]), words[3]);
-            case "bye" -> changes.eachLease(lease -> lease.left(words[1]));
+            case "bye" -> changes.eachLease(lease -> lease.recordShutdown(words[1]));
             case "tell" -> {
                 words[3].lines().forEach(changes.members()::onAnnouncement);
                 publish.accept(Channels.ofInstance(words[1]), "ack " + instance + " " + words[2]);

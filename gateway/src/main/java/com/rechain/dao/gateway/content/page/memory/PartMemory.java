@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the cached form of a response
  */
 public final class PartMemory<T> {
-    private static final long LAG = TimeUnit.SECONDS.toNanos(1);
+    private static final long ALLOWED_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int ENTRY_BYTES = 300;
     private static final int TAG_BYTES = 90;
 
@@ -84,7 +84,7 @@ public final class PartMemory<T> {
         } else if (!isFor(kept.source().mark().readers(), reader)) {
             return null;
         }
-        return kept != null && changes.areKnown() && isCurrent(kept) ? kept.value() : null;
+        return kept != null && changes.hasValidLeases() && isCurrent(kept) ? kept.value() : null;
     }
 
     /** The space whose members share the cached response, even if stale; null if unknown. */
@@ -105,7 +105,7 @@ public final class PartMemory<T> {
     private boolean isCurrent(Kept<T> kept) {
         Source source = kept.source();
         long age = changes.now() - source.askedAt();
-        return (source.mark().mayLag() && age < LAG)
+        return (source.mark().mayLag() && age < ALLOWED_LAG_NANOS)
                 || (age < TimeUnit.MILLISECONDS.toNanos(source.mark().millis())
                         && changes.isCurrent(source.service(), source.askedAt(), kept.tags()));
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * noticed.
  */
 final class BrandFolder {
-    private static final long LARGEST_FILE = 1 << 20;
+    private static final long MAX_FILE_BYTES = 1 << 20;
 
     private static final Pattern PICTURE = Pattern.compile("(logo|logo-dark|icon)\\.(svg|png)");
     private static final Pattern TEXT =
@@ -82,7 +82,7 @@ final class BrandFolder {
         if (!picture.matches() && !text.matches()) {
             throw new UnusableFileException(fileName, KNOWN_NAMES);
         }
-        if (Files.size(file) > LARGEST_FILE) {
+        if (Files.size(file) > MAX_FILE_BYTES) {
             throw new UnusableFileException(fileName, "it is larger than 1 MiB. Save it smaller");
         }
         byte[] content = Files.readAllBytes(file);

@@ -34,15 +34,15 @@ interface BrandPicture {
      * and do not show transparency.
      *
      * @param size width and height
-     * @param part the fraction of the width or height that the picture fills
+     * @param fillFraction the fraction of the width or height that the picture fills
      */
-    default byte[] icon(int size, double part) {
+    default byte[] icon(int size, double fillFraction) {
         BufferedImage icon = new BufferedImage(size, size, BufferedImage.TYPE_INT_RGB);
         Graphics2D target = icon.createGraphics();
         target.setColor(Color.WHITE);
         target.fillRect(0, 0, size, size);
         target.setRenderingHint(RenderingHints.KEY_ANTIALIASING, RenderingHints.VALUE_ANTIALIAS_ON);
-        double width = size * part * Math.min(1, ratio());
+        double width = size * fillFraction * Math.min(1, ratio());
         double height = width / ratio();
         draw(
                 target,

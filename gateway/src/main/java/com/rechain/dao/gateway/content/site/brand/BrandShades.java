@@ -12,7 +12,7 @@ import com.rechain.dao.platform.brand.Rgb;
  * @param soft for backgrounds behind text
  */
 record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
-    private static final double STRONGER = 0.07;
+    private static final double HOVER_LIGHTNESS_STEP = 0.07;
 
     static BrandShades of(Rgb color, ThemeBackground background) {
         return switch (background) {
@@ -32,7 +32,7 @@ record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
             boolean lighter,
             double soft,
             double maxChroma) {
-        Rgb area =
+        Rgb softBackground =
                 brandColor
                         .withLightness(soft)
                         .withChromaUpTo(maxChroma)
@@ -43,11 +43,11 @@ record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
                 brandColor.search(
                         lighter,
                         one ->
-                                one.isReadableOn(area)
+                                one.isReadableOn(softBackground)
                                         && background.areas().stream().allMatch(one::isReadableOn));
         Oklch found = Oklch.of(primary);
         Rgb strong =
-                found.withLightness(found.lightness() + (lighter ? STRONGER : -STRONGER)).rgb();
-        return new BrandShades(primary, strong, lighter ? Rgb.BLACK : Rgb.WHITE, area);
+                found.withLightness(found.lightness() + (lighter ? HOVER_LIGHTNESS_STEP : -HOVER_LIGHTNESS_STEP)).rgb();
+        return new BrandShades(primary, strong, lighter ? Rgb.BLACK : Rgb.WHITE, softBackground);
     }
 }

@@ -21,7 +21,7 @@ public final class BrandedSite {
     private static final int LOGO_HEIGHT = 36;
 
     /** The fraction of an icon that a logo fills, which leaves a margin around it. */
-    private static final double PART_OF_LOGO = 0.8;
+    private static final double LOGO_FILL_FRACTION = 0.8;
 
     private final BrandConfig config;
     private final BrandFolder folder;
@@ -101,7 +101,7 @@ public final class BrandedSite {
     private Optional<String> icon(int size) {
         return folder.picture("icon")
                 .map(icon -> icon.icon(size, 1))
-                .or(() -> folder.picture("logo").map(logo -> logo.icon(size, PART_OF_LOGO)))
+                .or(() -> folder.picture("logo").map(logo -> logo.icon(size, LOGO_FILL_FRACTION)))
                 .map(content -> files.add("icon-" + size, "png", content));
     }
 

@@ -24,26 +24,26 @@ record SiteHead(
      * @param data brand data for the app, embedded as JSON
      */
     String document(String page, ObjectNode data) {
-        String named =
+        String withTitle =
                 replaced(page, "<title>REChain DAO</title>", "<title>" + escape(name) + "</title>");
-        String marked =
+        String withIcon =
                 icon.map(path ->
                                 replaced(
                                         replaced(
-                                                named,
+                                                withTitle,
                                                 "/icons/icon.svg\" type=\"image/svg+xml",
                                                 path),
                                         "/icons/icon-192.png",
                                         path))
-                        .orElse(named);
-        String sheet =
+                        .orElse(withTitle);
+        String styleSheetLink =
                 styles.map("  <link rel=\"stylesheet\" href=\"%s\">\n"::formatted).orElse("");
         // Escapes '<', so that a name cannot close the script element.
         String json = UncheckedJson.text(JSON, data).replace("<", "\\u003c");
         return replaced(
-                marked,
+                withIcon,
                 "</head>",
-                sheet
+                styleSheetLink
                         + "  <script type=\"application/json\" id=\"brand\">"
                         + json
                         + "</script>\n</head>");

@@ -29,7 +29,7 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
     /** The XML declaration, which is removed because it names the original encoding. */
     private static final Pattern DECLARATION = Pattern.compile("^\\s*<\\?xml[^>]*\\?>\\s*");
 
-    private static final int SAMPLE = 64;
+    private static final int SAMPLE_PIXELS = 64;
 
     static SvgPicture read(String name, byte[] file) {
         String source = DECLARATION.matcher(TextFile.read(name, file)).replaceFirst("");
@@ -102,17 +102,17 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
     }
 
     private boolean showsSomething(String name) {
-        BufferedImage sample = new BufferedImage(SAMPLE, SAMPLE, BufferedImage.TYPE_INT_ARGB);
+        BufferedImage sample = new BufferedImage(SAMPLE_PIXELS, SAMPLE_PIXELS, BufferedImage.TYPE_INT_ARGB);
         Graphics2D target = sample.createGraphics();
         try {
-            draw(target, new Rectangle2D.Double(0, 0, SAMPLE, SAMPLE));
+            draw(target, new Rectangle2D.Double(0, 0, SAMPLE_PIXELS, SAMPLE_PIXELS));
         } catch (RuntimeException e) {
             throw new UnusableFileException(
                     name, "it cannot be drawn (%s). Save its texts as paths".formatted(e));
         } finally {
             target.dispose();
         }
-        int[] pixels = sample.getRGB(0, 0, SAMPLE, SAMPLE, null, 0, SAMPLE);
+        int[] pixels = sample.getRGB(0, 0, SAMPLE_PIXELS, SAMPLE_PIXELS, null, 0, SAMPLE_PIXELS);
         return Arrays.stream(pixels).anyMatch(pixel -> pixel >>> 24 != 0);
     }
 

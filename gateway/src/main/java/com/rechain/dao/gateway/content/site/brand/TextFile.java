@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class TextFile {
     private static final Pattern LINE_ENDS = Pattern.compile("\r\n?");
-    private static final Pattern MARKS = Pattern.compile("^\uFEFF+");
+    private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("^\uFEFF+");
 
     private TextFile() {}
 
@@ -36,10 +36,10 @@ final class TextFile {
                         .onUnmappableCharacter(CodingErrorAction.REPORT)
                         .decode(in, out, true);
         String text =
-                LINE_ENDS.matcher(MARKS.matcher(out.flip()).replaceFirst("")).replaceAll("\n");
-        int flaw = result.isError() ? text.length() : text.indexOf('\0');
-        if (flaw >= 0) {
-            long line = text.substring(0, flaw).chars().filter(c -> c == '\n').count() + 1;
+                LINE_ENDS.matcher(BYTE_ORDER_MARKS.matcher(out.flip()).replaceFirst("")).replaceAll("\n");
+        int firstInvalidIndex = result.isError() ? text.length() : text.indexOf('\0');
+        if (firstInvalidIndex >= 0) {
+            long line = text.substring(0, firstInvalidIndex).chars().filter(c -> c == '\n').count() + 1;
             throw new UnusableFileException(
                     name,
                     "line %d is not text in %s. Save the file as plain text with the encoding UTF-8"
@@ -53,15 +53,15 @@ final class TextFile {
             return UTF_8;
         }
         // Without a byte-order mark, a zero byte in the first letter indicates UTF-16.
-        if (isMark(file[0], 0xFF, file[1], 0xFE) || (file[0] != 0 && file[1] == 0)) {
+        if (isByteOrderMark(file[0], 0xFF, file[1], 0xFE) || (file[0] != 0 && file[1] == 0)) {
             return UTF_16LE;
         }
         boolean isBigEndian =
-                isMark(file[0], 0xFE, file[1], 0xFF) || (file[0] == 0 && file[1] != 0);
+                isByteOrderMark(file[0], 0xFE, file[1], 0xFF) || (file[0] == 0 && file[1] != 0);
         return isBigEndian ? UTF_16BE : UTF_8;
     }
 
-    private static boolean isMark(byte first, int one, byte second, int two) {
+    private static boolean isByteOrderMark(byte first, int one, byte second, int two) {
         return Byte.toUnsignedInt(first) == one && Byte.toUnsignedInt(second) == two;
     }
 }

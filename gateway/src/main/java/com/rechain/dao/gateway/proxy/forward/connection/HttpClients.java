@@ -64,18 +64,18 @@ public final class HttpClients {
     }
 
     static HttpClientOptions options(DeadlineConfig deadlines, Traffic traffic) {
-        long responseTime = deadlines.responseMillis(traffic) + 1_000;
-        long readIdle = deadlines.silenceMillis(traffic);
+        long responseMillis = deadlines.responseMillis(traffic) + 1_000;
+        long readIdleMillis = deadlines.silenceMillis(traffic);
         // The read timeout counts from the last response, so the keep-alive must end early enough
         // to leave a pooled connection the full response time.
-        long keepAlive = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdle - responseTime) / 1_000);
+        long keepAliveSeconds = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdleMillis - responseMillis) / 1_000);
         return options(traffic)
                 .setConnectTimeout((int) deadlines.connect().toMillis())
                 .setKeepAlive(true)
-                .setKeepAliveTimeout((int) keepAlive)
+                .setKeepAliveTimeout((int) keepAliveSeconds)
                 .setPipelining(false)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
-                .setReadIdleTimeout((int) readIdle)
+                .setReadIdleTimeout((int) readIdleMillis)
                 .setMaxHeaderSize(64 * 1024)
                 // Large chunks mean fewer writes to the caller.
                 .setMaxChunkSize(64 * 1024)

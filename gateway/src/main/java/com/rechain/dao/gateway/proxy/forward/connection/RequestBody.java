@@ -14,7 +14,7 @@ public final class RequestBody {
     private boolean complete;
     private boolean stopped;
     private boolean paused;
-    private long movedAt = System.nanoTime();
+    private long lastProgressNanos = System.nanoTime();
 
     /**
      * @param limit the largest size in bytes
@@ -46,7 +46,7 @@ public final class RequestBody {
 
     /** When the last part was sent, by {@link System#nanoTime}. */
     public long lastProgressAt() {
-        return movedAt;
+        return lastProgressNanos;
     }
 
     /** Stops sending. The rest of the body is ignored. */
@@ -64,7 +64,7 @@ public final class RequestBody {
             tooLarge.run();
             return;
         }
-        movedAt = System.nanoTime();
+        lastProgressNanos = System.nanoTime();
         to.write(chunk);
         if (to.writeQueueFull()) {
             paused = true;
@@ -75,14 +75,14 @@ public final class RequestBody {
 
     private void resume() {
         paused = false;
-        movedAt = System.nanoTime();
+        lastProgressNanos = System.nanoTime();
         from.resume();
     }
 
     private void end() {
         if (!stopped) {
             complete = true;
-            movedAt = System.nanoTime();
+            lastProgressNanos = System.nanoTime();
             to.end();
         }
     }

@@ -15,8 +15,8 @@ public interface HostLookup {
     /** Uses the resolver of the JDK and its search domains. Prefers IPv4. */
     static List<String> system(String name) throws UnknownHostException {
         List<InetAddress> all = Arrays.asList(InetAddress.getAllByName(name));
-        List<InetAddress> four = all.stream().filter(Inet4Address.class::isInstance).toList();
-        return (four.isEmpty() ? all : four)
+        List<InetAddress> ipv4 = all.stream().filter(Inet4Address.class::isInstance).toList();
+        return (ipv4.isEmpty() ? all : ipv4)
                 .stream().map(InetAddress::getHostAddress).distinct().sorted().toList();
     }
 }

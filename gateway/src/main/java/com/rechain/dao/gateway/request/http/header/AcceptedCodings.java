@@ -22,7 +22,7 @@ public final class AcceptedCodings {
         }
         int accepted = 0;
         int named = 0;
-        boolean others = false;
+        boolean hasWildcard = false;
         for (int from = 0; from < field.length(); ) {
             int to = end(field, from);
             int coding = coding(field, from, to);
@@ -32,10 +32,10 @@ public final class AcceptedCodings {
             }
             named |= Math.max(0, coding);
             accepted |= refused ? 0 : Math.max(0, coding);
-            others |= !refused && startsWith(field, from, to, "*");
+            hasWildcard |= !refused && startsWith(field, from, to, "*");
             from = to + 1;
         }
-        return others ? accepted | (GZIP | BROTLI) & ~named : accepted;
+        return hasWildcard ? accepted | (GZIP | BROTLI) & ~named : accepted;
     }
 
     /** The {@code Accept-Encoding} to send to the service for this variant. */

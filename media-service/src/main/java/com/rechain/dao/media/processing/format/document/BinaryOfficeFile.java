@@ -18,7 +18,7 @@ public final class BinaryOfficeFile {
     private BinaryOfficeFile() {}
 
     /** Whether the file starts with the compound file signature. */
-    public static boolean begins(ByteBuffer file) {
+    public static boolean hasSignature(ByteBuffer file) {
         return file.limit() >= Long.BYTES && file.getLong(0) == CompoundFile.SIGNATURE;
     }
 

@@ -21,19 +21,19 @@ final class CompoundFile {
     static final long SIGNATURE = 0xd0cf11e0a1b11ae1L;
 
     private static final int TABLES_IN_HEADER = 109;
-    private static final int ENTRY = 128;
-    private static final int SMALL_SECTOR = 64;
-    private static final int SMALL_STREAM = 4096;
+    private static final int ENTRY_BYTES = 128;
+    private static final int MINI_SECTOR_BYTES = 64;
+    private static final int MINI_STREAM_CUTOFF_BYTES = 4096;
 
     private final ByteBuffer file;
-    private final int sector;
+    private final int sectorBytes;
     private final int[] tables;
     private final ByteBuffer directory;
 
     CompoundFile(ByteBuffer content) {
         file = content.duplicate().order(ByteOrder.LITTLE_ENDIAN);
         // The numeric offsets in this class are header and entry fields; see [MS-CFB] 2.2 and 2.6.
-        sector = file.getShort(30) == 12 ? 4096 : 512;
+        sectorBytes = file.getShort(30) == 12 ? 4096 : 512;
         tables = tables();
         directory = chain(file.getInt(48));
     }
@@ -41,7 +41,7 @@ final class CompoundFile {
     /** The names of all streams and folders, in capital letters. */
     Set<String> names() {
         Set<String> names = new HashSet<>();
-        for (int at = 0; at + ENTRY <= directory.limit(); at += ENTRY) {
+        for (int at = 0; at + ENTRY_BYTES <= directory.limit(); at += ENTRY_BYTES) {
             if (directory.get(at + 66) != 0) {
                 names.add(name(at));
             }
@@ -52,13 +52,13 @@ final class CompoundFile {
     /** The offsets of the root folder's entries, by name. Embedded documents lie deeper. */
     Map<String, Integer> topEntries() {
         Map<String, Integer> entries = new HashMap<>();
-        Deque<Integer> open = new ArrayDeque<>();
-        open.add(directory.getInt(76));
-        while (!open.isEmpty()) {
-            int at = open.remove() * ENTRY;
+        Deque<Integer> toVisit = new ArrayDeque<>();
+        toVisit.add(directory.getInt(76));
+        while (!toVisit.isEmpty()) {
+            int at = toVisit.remove() * ENTRY_BYTES;
             if (at >= 0 && entries.putIfAbsent(name(at), at) == null) {
-                open.add(directory.getInt(at + 68));
-                open.add(directory.getInt(at + 72));
+                toVisit.add(directory.getInt(at + 68));
+                toVisit.add(directory.getInt(at + 72));
             }
         }
         return entries;
@@ -67,12 +67,12 @@ final class CompoundFile {
     /** The stream of one of {@link #topEntries}. */
     ByteBuffer stream(int entry) {
         int first = directory.getInt(entry + 116);
-        if (directory.getInt(entry + 120) >= SMALL_STREAM) {
+        if (directory.getInt(entry + 120) >= MINI_STREAM_CUTOFF_BYTES) {
             return chain(first);
         }
         ByteBuffer table = chain(file.getInt(60));
         ByteBuffer small = chain(directory.getInt(116));
-        return join(small, SMALL_SECTOR, first, number -> table.getInt(number * Integer.BYTES));
+        return join(small, MINI_SECTOR_BYTES, first, number -> table.getInt(number * Integer.BYTES));
     }
 
     private String name(int entry) {
@@ -85,8 +85,8 @@ final class CompoundFile {
 
     /** The sectors of the allocation table. Above 7 MB, the list continues outside the header. */
     private int[] tables() {
-        int perSector = sector / Integer.BYTES;
-        int[] found = new int[Math.clamp(file.getInt(44), 0, file.limit() / sector)];
+        int perSector = sectorBytes / Integer.BYTES;
+        int[] found = new int[Math.clamp(file.getInt(44), 0, file.limit() / sectorBytes)];
         int list = file.getInt(68);
         for (int i = 0; i < found.length; i++) {
             int place = (i - TABLES_IN_HEADER) % (perSector - 1);
@@ -99,28 +99,28 @@ final class CompoundFile {
     }
 
     private int number(int inSector, int place) {
-        return file.getInt((inSector + 1) * sector + place * Integer.BYTES);
+        return file.getInt((inSector + 1) * sectorBytes + place * Integer.BYTES);
     }
 
     private ByteBuffer chain(int first) {
-        int perSector = sector / Integer.BYTES;
+        int perSector = sectorBytes / Integer.BYTES;
         return join(
-                file.slice(sector, file.limit() - sector),
-                sector,
+                file.slice(sectorBytes, file.limit() - sectorBytes),
+                sectorBytes,
                 first,
-                one -> number(tables[one / perSector], one % perSector));
+                sectorNumber -> number(tables[sectorNumber / perSector], sectorNumber % perSector));
     }
 
     private static ByteBuffer join(ByteBuffer sectors, int size, int first, IntUnaryOperator next) {
         int count = 0;
-        for (int one = first; one >= 0; one = next.applyAsInt(one)) {
+        for (int sectorNumber = first; sectorNumber >= 0; sectorNumber = next.applyAsInt(sectorNumber)) {
             if (++count > sectors.limit() / size + 1) {
                 throw new BadFileException(Flaw.DAMAGED); // The chain is a loop.
             }
         }
         ByteBuffer joined = ByteBuffer.allocate(count * size).order(ByteOrder.LITTLE_ENDIAN);
-        for (int one = first; one >= 0; one = next.applyAsInt(one)) {
-            joined.put(sectors.slice(one * size, Math.min(size, sectors.limit() - one * size)));
+        for (int sectorNumber = first; sectorNumber >= 0; sectorNumber = next.applyAsInt(sectorNumber)) {
+            joined.put(sectors.slice(sectorNumber * size, Math.min(size, sectors.limit() - sectorNumber * size)));
         }
         return joined.flip();
     }

@@ -25,7 +25,7 @@ import javax.xml.stream.XMLStreamReader;
 /** Detects Office Open XML and OpenDocument files; refuses macros and ZIP bombs. */
 public final class OfficeArchive {
     /** The maximum unpacked size of all parts. A 10 MB sheet unpacks to about 100 MB. */
-    public static final long MAX_UNPACKED = 200 << 20;
+    public static final long MAX_UNPACKED_BYTES = 200 << 20;
 
     public static final int MAX_PARTS = 10_000;
 
@@ -50,7 +50,7 @@ public final class OfficeArchive {
     }
 
     /** Whether a file begins as a ZIP archive. */
-    public static boolean begins(ByteBuffer file) {
+    public static boolean hasSignature(ByteBuffer file) {
         return file.limit() >= Integer.BYTES && file.getInt(0) == SIGNATURE;
     }
 
@@ -83,7 +83,7 @@ public final class OfficeArchive {
     }
 
     private String openDocumentType() throws IOException {
-        return new String(index("mimetype"), StandardCharsets.US_ASCII).strip();
+        return new String(readPart("mimetype"), StandardCharsets.US_ASCII).strip();
     }
 
     private String officeType() throws IOException, XMLStreamException {
@@ -107,7 +107,7 @@ public final class OfficeArchive {
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         XMLStreamReader xml =
                 factory.createXMLStreamReader(
-                        new ByteArrayInputStream(index("[content_types].xml")));
+                        new ByteArrayInputStream(readPart("[content_types].xml")));
         Map<String, String> types = new HashMap<>();
         while (xml.hasNext()) {
             if (xml.next() == XMLStreamReader.START_ELEMENT) {
@@ -123,7 +123,7 @@ public final class OfficeArchive {
                 .toLowerCase(Locale.ROOT);
     }
 
-    private byte[] index(String name) throws IOException {
+    private byte[] readPart(String name) throws IOException {
         ZipEntry part = parts.get(name);
         if (part == null) {
             throw new BadFileException(Flaw.NOT_SUPPORTED);
@@ -143,7 +143,7 @@ public final class OfficeArchive {
             try (InputStream in = zip.getInputStream(part)) {
                 for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                     unpacked += read;
-                    refuseIf(unpacked > MAX_UNPACKED, Flaw.UNPACKS_TOO_LARGE);
+                    refuseIf(unpacked > MAX_UNPACKED_BYTES, Flaw.UNPACKS_TOO_LARGE);
                 }
             }
         }

@@ -21,7 +21,7 @@ final class PdfActions {
     private String key = "";
 
     private boolean hasAttachment;
-    private boolean namesProgram;
+    private boolean hasExecutableName;
 
     /** Consumes the next byte. Returns the PDF name that it completes, or null. */
     @Nullable String accept(byte next) {
@@ -55,7 +55,7 @@ final class PdfActions {
     private void acceptInString(char next) {
         isInString = next != ')' && next != '\n' && next != '\r';
         if (next == ')' && (key.equals("F") || key.equals("UF")) && ExecutableNames.isName(text)) {
-            namesProgram = true;
+            hasExecutableName = true;
             refuseIf(hasAttachment);
         } else if (next != 0 && text.length() < MAX_FILE_NAME) {
             text.append(next);
@@ -67,7 +67,7 @@ final class PdfActions {
         refuseIf(isAction && (name.equals("JavaScript") || name.equals("Launch")));
         refuseIf(key.equals("Subtype") && name.equals("RichMedia"));
         hasAttachment |= name.equals("EmbeddedFile");
-        refuseIf(hasAttachment && namesProgram);
+        refuseIf(hasAttachment && hasExecutableName);
     }
 
     private static void refuseIf(boolean isActive) {

@@ -30,7 +30,7 @@ public final class PdfFile {
                     "F");
 
     /** Far above any real PDF's object streams. Pages and pictures are not unpacked. */
-    private static final int MAX_UNPACKED = 64 << 20;
+    private static final int MAX_UNPACKED_BYTES = 64 << 20;
 
     private static final int DICTIONARY_LENGTH = 2048;
     private static final int END_LENGTH = 1024;
@@ -144,7 +144,7 @@ public final class PdfFile {
             while (!inflater.finished()) {
                 int length = inflater.inflate(part);
                 unpacked += length;
-                if (length == 0 || unpacked > MAX_UNPACKED) {
+                if (length == 0 || unpacked > MAX_UNPACKED_BYTES) {
                     unreadable = Flaw.DAMAGED;
                     return;
                 }

@@ -28,7 +28,7 @@ final class PdfNames {
             }
             return null;
         }
-        String ended = plain();
+        String ended = decodedName();
         name.setLength(0);
         isInName = character == '/';
         return ended;
@@ -38,7 +38,7 @@ final class PdfNames {
         return isInName;
     }
 
-    private String plain() {
+    private String decodedName() {
         StringBuilder plain = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {
             int code = name.charAt(i) == '#' && i + 2 < name.length() ? code(i + 1) : -1;

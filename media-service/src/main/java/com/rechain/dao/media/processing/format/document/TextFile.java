@@ -14,12 +14,12 @@ public final class TextFile {
 
     public static boolean isText(ByteBuffer file) {
         return file.limit() > 0
-                && (isBytes(file)
+                && (isByteText(file)
                         || isUtf16(file.duplicate().order(ByteOrder.LITTLE_ENDIAN))
                         || isUtf16(file.duplicate().order(ByteOrder.BIG_ENDIAN)));
     }
 
-    private static boolean isBytes(ByteBuffer file) {
+    private static boolean isByteText(ByteBuffer file) {
         for (int at = 0; at < file.limit(); at++) {
             if (isControl(file.get(at) & 0xff)) {
                 return false;

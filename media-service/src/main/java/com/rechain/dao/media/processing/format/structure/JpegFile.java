@@ -47,7 +47,7 @@ final class JpegFile {
         }
         boolean hasScan = false;
         for (int marker = jpeg.nextMarker(); marker != END_OF_IMAGE; marker = jpeg.nextMarker()) {
-            jpeg.segment(marker);
+            jpeg.readSegment(marker);
             hasScan |= marker == START_OF_SCAN;
         }
         if (jpeg.width == 0 || !hasScan) {
@@ -71,7 +71,7 @@ final class JpegFile {
         throw new BadFileException(Flaw.DAMAGED);
     }
 
-    private void segment(int marker) {
+    private void readSegment(int marker) {
         int length = file.remaining() < 2 ? 0 : file.getShort() & 0xffff;
         if (length < 2 || length - 2 > file.remaining()) {
             throw new BadFileException(Flaw.DAMAGED);
@@ -79,7 +79,7 @@ final class JpegFile {
         ByteBuffer content = file.slice(file.position(), length - 2);
         file.position(file.position() + length - 2);
         if (isFrame(marker)) {
-            frame(marker, content);
+            readFrameHeader(marker, content);
         } else if (marker == METADATA && !hasExif && begins(content, EXIF)) {
             // Some programs add a second EXIF segment. Browsers take the first.
             hasExif = true;
@@ -98,7 +98,7 @@ final class JpegFile {
                 && marker != 0xcc;
     }
 
-    private void frame(int marker, ByteBuffer content) {
+    private void readFrameHeader(int marker, ByteBuffer content) {
         if (content.remaining() < 6 || width != 0) {
             throw new BadFileException(Flaw.DAMAGED);
         }

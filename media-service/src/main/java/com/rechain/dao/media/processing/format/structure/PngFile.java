@@ -17,13 +17,13 @@ final class PngFile {
 
     static PictureHeader read(ByteBuffer file) {
         file.position(SIGNATURE_LENGTH);
-        ByteBuffer header = chunk(file, HEADER);
+        ByteBuffer header = readChunk(file, HEADER);
         long width = header.remaining() < 13 ? 0 : header.getInt() & 0xffffffffL;
         long height = header.remaining() < 9 ? 0 : header.getInt() & 0xffffffffL;
         boolean hasPixels = false;
         int orientation = Exif.UPRIGHT;
         for (int type = type(file); type != END; type = type(file)) {
-            ByteBuffer content = chunk(file, type);
+            ByteBuffer content = readChunk(file, type);
             hasPixels |= type == PIXELS;
             if (type == EXIF) {
                 orientation = Exif.orientation(content);
@@ -39,7 +39,7 @@ final class PngFile {
     static @Nullable ByteBuffer find(ByteBuffer png, int wanted, int before) {
         ByteBuffer file = png.duplicate().position(SIGNATURE_LENGTH);
         for (int type = type(file); type != before && type != END; type = type(file)) {
-            ByteBuffer content = chunk(file, type);
+            ByteBuffer content = readChunk(file, type);
             if (type == wanted) {
                 return content;
             }
@@ -54,7 +54,7 @@ final class PngFile {
         return file.getInt(file.position() + 4);
     }
 
-    private static ByteBuffer chunk(ByteBuffer file, int expected) {
+    private static ByteBuffer readChunk(ByteBuffer file, int expected) {
         int type = type(file);
         long length = file.getInt() & 0xffffffffL;
         file.getInt();

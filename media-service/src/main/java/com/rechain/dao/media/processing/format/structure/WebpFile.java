@@ -48,7 +48,7 @@ final class WebpFile {
                 throw new BadFileException(Flaw.DAMAGED);
             }
             ByteBuffer content = chunks.slice(chunks.position(), (int) length);
-            webp.chunk(type, content.order(ByteOrder.LITTLE_ENDIAN));
+            webp.readChunk(type, content.order(ByteOrder.LITTLE_ENDIAN));
             // Chunks are padded to an even length.
             chunks.position((int) Math.min(end, chunks.position() + length + (length & 1)));
         }
@@ -58,7 +58,7 @@ final class WebpFile {
         return webp;
     }
 
-    private void chunk(int type, ByteBuffer content) {
+    private void readChunk(int type, ByteBuffer content) {
         if (type == EXIF) {
             orientation = Exif.orientation(content);
             return;

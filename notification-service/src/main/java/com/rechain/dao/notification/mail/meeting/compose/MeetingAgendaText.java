@@ -12,20 +12,20 @@ import java.util.List;
  * candidates and documents of each item.
  */
 record MeetingAgendaText(MeetingMailText mail) {
-    private static final List<String> SIDES = List.of("For", "Against", "Abstain");
+    private static final List<String> STANDARD_CHOICES = List.of("For", "Against", "Abstain");
 
     /** The items as they were in the notice, even if the mail is sent late. */
     List<Item> sections() {
-        List<MeetingItem> noticed =
+        List<MeetingItem> itemsInNotice =
                 mail.facts().meeting().items().stream().filter(MeetingItem::inNotice).toList();
         List<Item> sections = new ArrayList<>();
         sections.add(
                 Item.section(
                         mail.text("meeting.agenda"),
                         List.of(),
-                        noticed.stream().map(this::title).toList(),
+                        itemsInNotice.stream().map(this::title).toList(),
                         List.of()));
-        for (MeetingItem item : noticed) {
+        for (MeetingItem item : itemsInNotice) {
             List<String> lines = lines(item);
             if (!lines.isEmpty()) {
                 sections.add(Item.section(title(item), List.of(), lines, List.of()));
@@ -50,7 +50,7 @@ record MeetingAgendaText(MeetingMailText mail) {
                     .forEach(file -> lines.add(mail.text("meeting.document", "file", file)));
         }
         List<String> choices = item.firstText().choices();
-        if (!SIDES.containsAll(choices)) {
+        if (!STANDARD_CHOICES.containsAll(choices)) {
             lines.add(mail.text("meeting.choices", "names", String.join(" · ", choices)));
         }
         return lines;

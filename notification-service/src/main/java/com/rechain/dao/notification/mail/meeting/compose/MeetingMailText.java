@@ -101,7 +101,7 @@ public record MeetingMailText(
                         .isPresent();
     }
 
-    private List<String> corrected(MeetingMail mail) {
+    private List<String> correctionLines(MeetingMail mail) {
         List<String> lines = new ArrayList<>();
         step(StepKind.CORRECTED, mail)
                 .ifPresent(step -> {
@@ -119,7 +119,7 @@ public record MeetingMailText(
                                         "time",
                                         time(correction.before().startsAt())));
                     }
-                    lines.addAll(ifAny("news.reason", "reason", step.text()));
+                    lines.addAll(lineIfPresent("news.reason", "reason", step.text()));
                 });
         lines.addAll(invitation(mail.at()));
         return lines;
@@ -132,7 +132,7 @@ public record MeetingMailText(
             case REMINDER ->
                     List.of(text("news.VOTE_ENDS_SOON.text", "end", time(details().endsAt())));
             case EXTENDED -> List.of(text(key, "end", time(details().endsAt())));
-            case CORRECTED -> corrected(mail);
+            case CORRECTED -> correctionLines(mail);
             case CANCELED, RESULTS, ADDENDUM -> List.of(text(key));
             case PROXY_GIVEN, PROXY_ENDED, PROXY_ENTERED ->
                     List.of(text(key, "name", nameOf(mail.otherId())));
@@ -148,8 +148,8 @@ public record MeetingMailText(
         if (isPostal()) {
             lines.add(text("news.VOTE_OPENED.text", "end", time(details().endsAt())));
         }
-        lines.addAll(ifAny("meeting.place", "place", details().place()));
-        lines.addAll(ifAny("meeting.convener", "name", details().convener()));
+        lines.addAll(lineIfPresent("meeting.place", "place", details().place()));
+        lines.addAll(lineIfPresent("meeting.convener", "name", details().convener()));
         return lines;
     }
 
@@ -158,14 +158,14 @@ public record MeetingMailText(
             case NOTICE, CORRECTED ->
                     Stream.of(
                                     linesOf(details().message()),
-                                    ifAny("meeting.joining", "how", details().joining()),
-                                    proxies())
+                                    lineIfPresent("meeting.joining", "how", details().joining()),
+                                    proxyRuleLines())
                             .flatMap(List::stream)
                             .toList();
             case ADDENDUM ->
                     linesOf(step(StepKind.ADDENDUM, mail).map(MeetingStep::text).orElse(null));
             case PROXY_ENTERED -> List.of(text("meeting.proxy.wrong"));
-            case CANCELED -> ifAny("news.reason", "reason", facts.meeting().cancelReason());
+            case CANCELED -> lineIfPresent("news.reason", "reason", facts.meeting().cancelReason());
             case LINK_USED, CODE_USED ->
                     List.of(
                             text(
@@ -178,7 +178,7 @@ public record MeetingMailText(
         };
     }
 
-    private List<String> proxies() {
+    private List<String> proxyRuleLines() {
         Integer limit = details().proxyLimit();
         if (isPostal() || (limit != null && limit == 0)) {
             return List.of();
@@ -212,7 +212,7 @@ public record MeetingMailText(
                         .toList();
     }
 
-    List<String> ifAny(String key, String name, @Nullable String value) {
+    List<String> lineIfPresent(String key, String name, @Nullable String value) {
         return value == null || value.isBlank() ? List.of() : List.of(text(key, name, value));
     }
 

@@ -23,7 +23,7 @@ record MeetingResultsText(MeetingMailText mail) {
     }
 
     /** Whether a later vote replaces this one. A second round does not replace a first round. */
-    private static boolean isRepeated(MeetingItem item, MeetingVote vote) {
+    private static boolean isSuperseded(MeetingItem item, MeetingVote vote) {
         List<MeetingVote> votes =
                 item.amendments().stream()
                         .map(MeetingAmendment::votes)
@@ -47,7 +47,7 @@ record MeetingResultsText(MeetingMailText mail) {
                                             vote.noBallots()
                                                     ? "result.no-ballots.text"
                                                     : "news.RESULT.CANCELED.text")));
-            lines.addAll(mail.ifAny("news.reason", "reason", vote.cancelReason()));
+            lines.addAll(mail.lineIfPresent("news.reason", "reason", vote.cancelReason()));
             return Item.section(heading(item, vote), lines, List.of(), List.of());
         }
         ResultResponse result = mail.facts().results().get(vote.proposalId());
@@ -60,7 +60,7 @@ record MeetingResultsText(MeetingMailText mail) {
         }
         ResultText words = new ResultText(result, mail.phrases(), mail.language(), Map.of());
         List<String> lead = new ArrayList<>(words.lead());
-        if (isRepeated(item, vote)) {
+        if (isSuperseded(item, vote)) {
             lead.addFirst(mail.text("meeting.superseded"));
         }
         if (mail.reader().invitation() == null) {

@@ -37,7 +37,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
     private final Supplier<URI> userService;
     private final String secret;
     private final boolean withMembers;
-    private final InternalTextClient texts = new InternalTextClient(MAX_BYTES);
+    private final InternalTextClient client = new InternalTextClient(MAX_BYTES);
 
     /**
      * @param userService supplies the URL of an instance for each request
@@ -66,7 +66,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
                                 + URLEncoder.encode(since.toString(), StandardCharsets.UTF_8)
                                 + (withMembers ? "&members=true" : "");
         return read(
-                texts.fetch(
+                client.fetch(
                         HttpRequest.newBuilder(userService.get().resolve(PATH + query))
                                 .header(SECRET_HEADER, secret),
                         since == null ? InternalTextClient.TIMEOUT : CHANGES_TIMEOUT));
@@ -74,7 +74,7 @@ public final class EndedSessionsClient implements EndedSessionsSource {
 
     @Override
     public void close() {
-        texts.close();
+        client.close();
     }
 
     private static EndedSessionsUpdate read(String answer) throws IOException {

@@ -72,7 +72,7 @@ public class EventDispatcher {
     public void dispatch(ConsumerRecord<String, String> record) throws InterruptedException {
         // The counter must exist before the first dead letter. If it began at 1, an alert on its
         // increase would miss that one.
-        Counter dead = metrics.counter("dao.events.dead", "topic", record.topic());
+        Counter deadLetters = metrics.counter("dao.events.dead", "topic", record.topic());
         try {
             dispatch(Event.from(record));
         } catch (RuntimeException e) {
@@ -80,7 +80,7 @@ public class EventDispatcher {
                     e,
                     "Failed to apply an event from %s; it goes to the dead letters",
                     record.topic());
-            dead.increment();
+            deadLetters.increment();
             throw e;
         }
     }
@@ -131,7 +131,7 @@ public class EventDispatcher {
     }
 
     private void applyWithRetries(Event event, EventHandler handler) throws InterruptedException {
-        long pause = FIRST_PAUSE_MILLIS;
+        long pauseMillis = FIRST_PAUSE_MILLIS;
         for (int attempt = 1; ; attempt++) {
             try {
                 apply(event, handler);
@@ -146,8 +146,8 @@ public class EventDispatcher {
                         "Failed to apply event %s (%s); will retry: %s",
                         event.id(), event.type(), e.toString());
             }
-            TimeUnit.MILLISECONDS.sleep(pause);
-            pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(pauseMillis);
+            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
         }
     }
 

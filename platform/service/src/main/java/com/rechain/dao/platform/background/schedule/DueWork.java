@@ -28,7 +28,7 @@ import org.jboss.logging.Logger;
 @Singleton
 public class DueWork {
     private static final Logger LOG = Logger.getLogger(DueWork.class);
-    private static final long SHARED_NANOS = Duration.ofMillis(400).toNanos();
+    private static final long RESULT_REUSE_NANOS = Duration.ofMillis(400).toNanos();
 
     private final Primary primary;
     private final Clock clock;
@@ -77,7 +77,7 @@ public class DueWork {
     }
 
     private synchronized boolean isDue(String task) {
-        if (System.nanoTime() - probedAt > SHARED_NANOS) {
+        if (System.nanoTime() - probedAt > RESULT_REUSE_NANOS) {
             idle = probe();
             probedAt = System.nanoTime();
         }
@@ -97,7 +97,7 @@ public class DueWork {
                         }));
         Sql probe = Sql.of("SELECT ").add(Sql.joined(columns, ", "));
         try {
-            return primary.call(connection -> probe.first(connection, row -> idle(row, names)))
+            return primary.call(connection -> probe.first(connection, row -> idleTasks(row, names)))
                     .orElseThrow();
         } catch (IllegalStateException e) {
             // Treat all tasks as due. Each then fails and logs its own error.
@@ -106,7 +106,7 @@ public class DueWork {
         }
     }
 
-    private static Set<String> idle(ResultSet row, List<String> names) throws SQLException {
+    private static Set<String> idleTasks(ResultSet row, List<String> names) throws SQLException {
         Set<String> idle = new HashSet<>(names);
         for (int i = 0; i < names.size(); i++) {
             if (row.getBoolean(i + 1)) {

@@ -31,8 +31,8 @@ public class WarmUp implements HealthCheck {
     static final String NAME = "Warmed up";
 
     private static final Logger LOG = Logger.getLogger(WarmUp.class);
-    private static final Pattern CACHE = Pattern.compile("\\{([a-z-]+)}");
-    private static final int KEYS = 20;
+    private static final Pattern CACHE_PLACEHOLDER = Pattern.compile("\\{([a-z-]+)}");
+    private static final int KEYS_PER_CACHE = 20;
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
 
     private final WarmUpConfig config;
@@ -130,9 +130,9 @@ public class WarmUp implements HealthCheck {
     private List<String> paths() {
         List<String> paths = new ArrayList<>();
         for (String path : config.paths().orElse(List.of())) {
-            Matcher cache = CACHE.matcher(path);
+            Matcher cache = CACHE_PLACEHOLDER.matcher(path);
             if (cache.find()) {
-                caches.mostRead(cache.group(1), KEYS)
+                caches.mostRead(cache.group(1), KEYS_PER_CACHE)
                         .forEach(key -> paths.add(path.replace(cache.group(), key)));
             } else {
                 paths.add(path);

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
  * response is read.
  */
 public final class WebhookClient implements AutoCloseable {
-    private static final int EXCERPT = 200;
+    private static final int EXCERPT_BYTES = 200;
     private static final int HTTPS = 443;
     private static final int HTTP = 80;
 
@@ -94,8 +94,8 @@ public final class WebhookClient implements AutoCloseable {
     /** Connects to the address that was checked, with the host name of the URL. */
     private RequestOptions options(URI uri, InetAddress address) {
         boolean tls = "https".equals(uri.getScheme());
-        int standard = tls ? HTTPS : HTTP;
-        int port = uri.getPort() < 0 ? standard : uri.getPort();
+        int defaultPort = tls ? HTTPS : HTTP;
+        int port = uri.getPort() < 0 ? defaultPort : uri.getPort();
         String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
         return new RequestOptions()
                 .setMethod(HttpMethod.POST)
@@ -141,8 +141,8 @@ public final class WebhookClient implements AutoCloseable {
         Promise<String> excerpt = Promise.promise();
         Buffer read = Buffer.buffer();
         response.handler(part -> {
-            read.appendBuffer(part, 0, Math.min(part.length(), EXCERPT));
-            if (read.length() >= EXCERPT && excerpt.tryComplete(printable(read))) {
+            read.appendBuffer(part, 0, Math.min(part.length(), EXCERPT_BYTES));
+            if (read.length() >= EXCERPT_BYTES && excerpt.tryComplete(printable(read))) {
                 response.request().connection().close();
             }
         });
@@ -152,7 +152,7 @@ public final class WebhookClient implements AutoCloseable {
     }
 
     private static String printable(Buffer read) {
-        String text = read.getString(0, Math.min(read.length(), EXCERPT), "US-ASCII");
+        String text = read.getString(0, Math.min(read.length(), EXCERPT_BYTES), "US-ASCII");
         return text.replaceAll("[^\\x20-\\x7e]+", " ").strip();
     }
 }

@@ -18,10 +18,10 @@ public final class WebhookUrl {
     /**
      * The rule that {@code url}, the value of {@code field}, breaks; empty if it is valid.
      *
-     * @param plainHost tests whether a host may be reached without TLS
+     * @param allowsHttp tests whether a host may be reached without TLS
      */
     public static Optional<FieldError> check(
-            String field, String url, Predicate<String> plainHost) {
+            String field, String url, Predicate<String> allowsHttp) {
         try {
             URI uri = new URI(url);
             String host = uri.getHost();
@@ -32,7 +32,7 @@ public final class WebhookUrl {
                         "It must have a host, and must not have a user or a fragment.");
             }
             if (!"https".equals(uri.getScheme())
-                    && !("http".equals(uri.getScheme()) && plainHost.test(host))) {
+                    && !("http".equals(uri.getScheme()) && allowsHttp.test(host))) {
                 return refuse(field, "https", "It must begin with https://.");
             }
             return uri.getPort() == 0 || uri.getPort() > HIGHEST_PORT

@@ -50,14 +50,14 @@ public final class CacheMeters {
         warmed = metrics.counter("dao.cache.warmed", CACHE, name);
     }
 
-    public void recordHit(long startedAt) {
+    public void recordHit(long startNanos) {
         hitCount.increment();
-        hits.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
+        hits.record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
     }
 
-    public void recordMiss(long startedAt) {
+    public void recordMiss(long startNanos) {
         missCount.increment();
-        misses.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
+        misses.record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
     }
 
     public void recordRemoteLookup(boolean found) {
@@ -67,8 +67,8 @@ public final class CacheMeters {
         }
     }
 
-    public void loaded(long startedAt) {
-        long nanos = System.nanoTime() - startedAt;
+    public void loaded(long startNanos) {
+        long nanos = System.nanoTime() - startNanos;
         loadCount.increment();
         loadNanos.add(nanos);
         loads.record(nanos, TimeUnit.NANOSECONDS);

@@ -17,28 +17,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalTier<K, V> {
     // The bytes for the entry itself, its key and its nodes in the maps.
-    private static final int OVERHEAD = 256;
+    private static final int OVERHEAD_BYTES = 256;
 
     private final CacheSpec<K, V> spec;
-    private final TagInvalidationTimes stamps;
+    private final TagInvalidationTimes invalidationTimes;
     private final LongSupplier completeSince;
     private final TagIndex<K> index = new TagIndex<>();
-    private final AtomicLong forgotten = new AtomicLong();
+    private final AtomicLong clearCount = new AtomicLong();
     private final Cache<K, CacheEntry<V>> entries;
 
     /**
      * @param completeSince see {@link AnnouncementLease#completeSince}
      */
     public LocalTier(
-            CacheSpec<K, V> spec, TagInvalidationTimes stamps, LongSupplier completeSince) {
+            CacheSpec<K, V> spec, TagInvalidationTimes invalidationTimes, LongSupplier completeSince) {
         this.completeSince = completeSince;
         this.spec = spec;
-        this.stamps = stamps;
+        this.invalidationTimes = invalidationTimes;
         entries =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
                         .maximumWeight(spec.maximumBytes())
-                        .<K, CacheEntry<V>>weigher((_, entry) -> OVERHEAD + entry.bytes())
+                        .<K, CacheEntry<V>>weigher((_, entry) -> OVERHEAD_BYTES + entry.bytes())
                         .expireAfter(
                                 Expiry.<K, CacheEntry<V>>writing(
                                         (_, entry) -> spec.lifetimeInProcess(entry)))
@@ -66,7 +66,7 @@ public final class LocalTier<K, V> {
      * Counts how often the tier was emptied. Read it before a load and pass it to {@link #keep}.
      */
     public long epoch() {
-        return forgotten.get();
+        return clearCount.get();
     }
 
     /** Stores {@code entry}, unless it may have been invalidated since the load began. */
@@ -92,25 +92,25 @@ public final class LocalTier<K, V> {
      * many there were.
      */
     public int invalidate(String tag, long version) {
-        int gone = 0;
+        int removedCount = 0;
         for (K key : index.under(tag)) {
             // compute() waits for a thread that is about to store this key.
-            boolean[] dead = {false};
+            boolean[] isRemoved = {false};
             entries.asMap()
                     .compute(
                             key,
                             (_, cached) -> {
-                                dead[0] = cached != null && !cached.isNewerThan(version);
-                                return dead[0] ? null : cached;
+                                isRemoved[0] = cached != null && !cached.isNewerThan(version);
+                                return isRemoved[0] ? null : cached;
                             });
-            gone += dead[0] ? 1 : 0;
+            removedCount += isRemoved[0] ? 1 : 0;
         }
-        return gone;
+        return removedCount;
     }
 
     /** Removes all entries, and prevents running loads from being stored. */
     public void forget() {
-        forgotten.incrementAndGet();
+        clearCount.incrementAndGet();
         entries.invalidateAll();
     }
 
@@ -124,7 +124,7 @@ public final class LocalTier<K, V> {
     }
 
     private boolean isValid(CacheEntry<V> entry, List<String> tags, long epochBefore) {
-        return entry.isNewerThan(stamps.recent(tags)) && forgotten.get() == epochBefore;
+        return entry.isNewerThan(invalidationTimes.recent(tags)) && clearCount.get() == epochBefore;
     }
 
     private @Nullable CacheEntry<V> newer(

@@ -20,7 +20,7 @@ public final class TagInvalidationTimes {
             Caffeine.newBuilder().executor(Runnable::run).expireAfterWrite(LONGEST_LOAD).build();
     private final Cache<String, Long> known =
             Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_KNOWN).build();
-    private volatile long disregardedUntil = System.nanoTime();
+    private volatile long staleReadWindowEndNanos = System.nanoTime();
 
     public void recordInvalidation(String tag, long version) {
         recent.asMap().merge(tag, version, Math::max);
@@ -57,11 +57,11 @@ public final class TagInvalidationTimes {
 
     /** Records that an invalidated value was served. */
     public void recordStaleRead() {
-        disregardedUntil = System.nanoTime() + LONGEST_LOAD.toNanos();
+        staleReadWindowEndNanos = System.nanoTime() + LONGEST_LOAD.toNanos();
     }
 
     /** Whether an invalidated value may have been served to a request that is still running. */
     public boolean hadRecentStaleRead() {
-        return disregardedUntil - System.nanoTime() > 0;
+        return staleReadWindowEndNanos - System.nanoTime() > 0;
     }
 }

@@ -99,16 +99,16 @@ public class RedisStore {
      * Finds an entry that is newer than {@code required} and than the stamp of its first tag. If
      * Redis has no stamp, stores the given default. On a miss, tries to take the lease for loading.
      */
-    public Found find(RedisKeys.Entry at, long required, long unknown) {
+    public Found find(RedisKeys.Entry keys, long required, long defaultStamp) {
         Response found =
                 redis.send(
                         Request.cmd(Command.EVAL)
                                 .arg(FIND)
                                 .arg(3)
-                                .arg(at.stamp())
-                                .arg(at.value())
-                                .arg(at.lease())
-                                .arg(version(unknown))
+                                .arg(keys.stamp())
+                                .arg(keys.value())
+                                .arg(keys.lease())
+                                .arg(version(defaultStamp))
                                 .arg(STAMP_TTL.toMillis())
                                 .arg(version(required))
                                 .arg(LEASE.toMillis()));
@@ -129,14 +129,14 @@ public class RedisStore {
      * The last invalidation of the tag whose stamp is under {@code key}; empty if Redis does not
      * answer.
      */
-    public Optional<Long> stamp(String key, long unknown) {
+    public Optional<Long> stamp(String key, long defaultStamp) {
         return Optional.ofNullable(
                         redis.send(
                                 Request.cmd(Command.EVAL)
                                         .arg(ASK_STAMP)
                                         .arg(1)
                                         .arg(key)
-                                        .arg(version(unknown))
+                                        .arg(version(defaultStamp))
                                         .arg(STAMP_TTL.toMillis())))
                 .map(Response::toLong);
     }
@@ -145,21 +145,21 @@ public class RedisStore {
      * Stores a value unless there is a newer one, and ends the lease, so that other instances can
      * read it.
      */
-    public void put(RedisKeys.Entry at, long version, Optional<byte[]> value, Duration ttl) {
+    public void put(RedisKeys.Entry keys, long version, Optional<byte[]> value, Duration ttl) {
         redis.send(
                 Request.cmd(Command.EVAL)
                         .arg(PUT)
                         .arg(2)
-                        .arg(at.value())
-                        .arg(at.lease())
+                        .arg(keys.value())
+                        .arg(keys.lease())
                         .arg(version(version))
                         .arg(Buffer.buffer(encode(version, value)))
                         .arg(ttl.toMillis()));
     }
 
     /** Ends the lease without a value, so that another instance can load it. */
-    void releaseLease(RedisKeys.Entry at) {
-        redis.send(Request.cmd(Command.DEL).arg(at.lease()));
+    void releaseLease(RedisKeys.Entry keys) {
+        redis.send(Request.cmd(Command.DEL).arg(keys.lease()));
     }
 
     /**

@@ -30,20 +30,20 @@ public final class SharedTier<K, V> {
     private final CacheSpec<K, V> spec;
     private final Codec<V> codec;
     private final RedisStore remote;
-    private final TagInvalidationTimes stamps;
+    private final TagInvalidationTimes invalidationTimes;
     private final RedisKeys redisKeys;
     private final Clock clock;
 
     public SharedTier(
             CacheSpec<K, V> spec,
             RedisStore remote,
-            TagInvalidationTimes stamps,
+            TagInvalidationTimes invalidationTimes,
             RedisKeys redisKeys,
             Clock clock) {
         this.spec = spec;
         codec = spec.values().codec().orElseThrow();
         this.remote = remote;
-        this.stamps = stamps;
+        this.invalidationTimes = invalidationTimes;
         this.redisKeys = redisKeys;
         this.clock = clock;
     }
@@ -53,11 +53,11 @@ public final class SharedTier<K, V> {
             K key, long required, LongFunction<CacheEntry<V>> source, CacheMeters meters) {
         List<String> tags = spec.tags().apply(key);
         String firstTag = tags.getFirst();
-        RedisKeys.Entry at = redisKeys.entry(firstTag, spec.name(), spec.keys().text().apply(key));
-        long least = Math.max(required, stampOfAllBut(firstTag, tags));
+        RedisKeys.Entry entryKeys = redisKeys.entry(firstTag, spec.name(), spec.keys().text().apply(key));
+        long minVersion = Math.max(required, stampOfAllBut(firstTag, tags));
         long waitUntil = System.nanoTime() + LONGEST_WAIT_NANOS;
         while (true) {
-            Found found = remote.find(at, least, stampIfUnknown());
+            Found found = remote.find(entryKeys, minVersion, stampIfUnknown());
             if (found instanceof Found.BeingLoaded && System.nanoTime() - waitUntil < 0) {
                 LockSupport.parkNanos(RETRY_EVERY_NANOS);
                 continue;
@@ -66,23 +66,23 @@ public final class SharedTier<K, V> {
             return switch (found) {
                 case Found.Held(long version, Optional<byte[]> bytes) -> decode(version, bytes);
                 case Found.Missing(long stamp) -> {
-                    stamps.recordFromRedis(firstTag, stamp);
-                    yield loadForAll(at, Math.max(least, stamp), source);
+                    invalidationTimes.recordFromRedis(firstTag, stamp);
+                    yield loadForAll(entryKeys, Math.max(minVersion, stamp), source);
                 }
-                case Found.BeingLoaded(long stamp) -> source.apply(Math.max(least, stamp));
-                case Found.NoAnswer() -> source.apply(least);
+                case Found.BeingLoaded(long stamp) -> source.apply(Math.max(minVersion, stamp));
+                case Found.NoAnswer() -> source.apply(minVersion);
             };
         }
     }
 
     private CacheEntry<V> loadForAll(
-            RedisKeys.Entry at, long required, LongFunction<CacheEntry<V>> source) {
+            RedisKeys.Entry entryKeys, long required, LongFunction<CacheEntry<V>> source) {
         boolean kept = false;
         try {
             CacheEntry<V> entry = source.apply(required);
             if (entry.version() > Loader.NOT_TO_BE_KEPT) {
                 remote.put(
-                        at,
+                        entryKeys,
                         entry.version(),
                         entry.find().map(codec.encode()),
                         spec.lifetime(entry));
@@ -91,7 +91,7 @@ public final class SharedTier<K, V> {
             return entry;
         } finally {
             if (!kept) {
-                remote.releaseLease(at);
+                remote.releaseLease(entryKeys);
             }
         }
     }
@@ -109,12 +109,12 @@ public final class SharedTier<K, V> {
     }
 
     private long stampOf(String tag) {
-        Long known = stamps.known(tag);
+        Long known = invalidationTimes.known(tag);
         if (known != null) {
             return known;
         }
         Optional<Long> asked = remote.stamp(redisKeys.stamp(tag), stampIfUnknown());
-        asked.ifPresent(version -> stamps.recordFromRedis(tag, version));
+        asked.ifPresent(version -> invalidationTimes.recordFromRedis(tag, version));
         return asked.orElse(0L);
     }
 

@@ -32,11 +32,11 @@ public class ConditionalResponses {
      * A public response. Shared caches may keep it briefly, or until one of {@code tags} is purged.
      */
     public Response.ResponseBuilder shared(
-            PreparedResponse answer, @Nullable String ifNoneMatch, Collection<String> tags) {
+            PreparedResponse prepared, @Nullable String ifNoneMatch, Collection<String> tags) {
         Encoding encoding =
-                answer.encodingFor(
+                prepared.encodingFor(
                         current.getCurrent().request().getHeader(HttpHeaders.ACCEPT_ENCODING));
-        return buildResponse(answer, encoding, ifNoneMatch)
+        return buildResponse(prepared, encoding, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING)
                 .header(CACHE_TAG, String.join(",", tags));
@@ -44,26 +44,26 @@ public class ConditionalResponses {
 
     /** A private response. It is not compressed, because its size could reveal secrets. */
     public Response.ResponseBuilder personal(
-            PreparedResponse answer, @Nullable String ifNoneMatch) {
-        return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)
+            PreparedResponse prepared, @Nullable String ifNoneMatch) {
+        return buildResponse(prepared, Encoding.IDENTITY, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
     }
 
     /** A private response that no cache may store. */
     public Response.ResponseBuilder uncached(
-            PreparedResponse answer, @Nullable String ifNoneMatch) {
-        return buildResponse(answer, Encoding.IDENTITY, ifNoneMatch)
+            PreparedResponse prepared, @Nullable String ifNoneMatch) {
+        return buildResponse(prepared, Encoding.IDENTITY, ifNoneMatch)
                 .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE);
     }
 
     private static Response.ResponseBuilder buildResponse(
-            PreparedResponse answer, Encoding encoding, @Nullable String ifNoneMatch) {
-        String etag = encoding.tag(answer.etag());
+            PreparedResponse prepared, Encoding encoding, @Nullable String ifNoneMatch) {
+        String etag = encoding.tag(prepared.etag());
         if (IfNoneMatch.matches(ifNoneMatch, etag)) {
             return Response.notModified().header(HttpHeaders.ETAG, etag);
         }
         Response.ResponseBuilder whole =
-                Response.ok(answer.bytes(encoding), MediaType.APPLICATION_JSON_TYPE)
+                Response.ok(prepared.bytes(encoding), MediaType.APPLICATION_JSON_TYPE)
                         .header(HttpHeaders.ETAG, etag);
         return encoding == Encoding.IDENTITY
                 ? whole

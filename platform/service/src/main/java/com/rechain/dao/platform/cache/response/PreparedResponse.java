@@ -88,10 +88,10 @@ public record PreparedResponse(
         Instant validUntil = Micros.toInstant(buffer.getLong());
         UUID scope = Ids.fromBytes(next(buffer, 16));
         String etag = new String(next(buffer, buffer.get()), US_ASCII);
-        int gzipped = buffer.getInt();
-        int brotlied = buffer.getInt();
-        byte[] gzip = next(buffer, gzipped);
-        byte[] brotli = next(buffer, brotlied);
+        int gzipLength = buffer.getInt();
+        int brotliLength = buffer.getInt();
+        byte[] gzip = next(buffer, gzipLength);
+        byte[] brotli = next(buffer, brotliLength);
         return new PreparedResponse(
                 validUntil, scope, etag, next(buffer, buffer.remaining()), gzip, brotli);
     }

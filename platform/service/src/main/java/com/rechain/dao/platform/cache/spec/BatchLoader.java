@@ -9,12 +9,12 @@ import java.util.Optional;
 @FunctionalInterface
 public interface BatchLoader<K, V> {
     /** The values that exist. They must include every commit up to the given time. */
-    Versioned<Map<K, V>> load(List<K> keys, long required);
+    Versioned<Map<K, V>> load(List<K> keys, long minVersionMicros);
 
     /** This loader as a loader of single keys. */
     default Loader<K, V> single() {
-        return (key, required) -> {
-            Versioned<Map<K, V>> loaded = load(List.of(key), required);
+        return (key, minVersionMicros) -> {
+            Versioned<Map<K, V>> loaded = load(List.of(key), minVersionMicros);
             return new Versioned<>(loaded.version(), Optional.ofNullable(loaded.value().get(key)));
         };
     }

@@ -13,5 +13,5 @@ public interface Loader<K, V> {
      * The current value, or empty if there is none. It must include every commit up to the given
      * time on the primary's clock.
      */
-    Versioned<Optional<V>> load(K key, long required);
+    Versioned<Optional<V>> load(K key, long minVersionMicros);
 }

@@ -56,7 +56,7 @@ public record MeetingAmendment(
                 id, moverId, movedAt, state, base, updated, voting, reason, votes);
     }
 
-    public MeetingAmendment under(MeetingRules updated) {
+    public MeetingAmendment withRules(MeetingRules updated) {
         return new MeetingAmendment(
                 id, moverId, movedAt, state, baseHash, text, updated, reason, votes);
     }

@@ -53,12 +53,12 @@ public class MemberChanges implements AnnouncementListener {
      *     instance can still grant it, even if Redis is down
      */
     public void announce(Collection<UUID> accountIds, boolean revokes) {
-        long leasesEnd = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();
+        long leasesEndNanos = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();
         List<String> lines = MemberWatch.announcements(accountIds);
         if (!announcements.announce(Audience.PLATFORM, lines).join() && revokes) {
             // Unconfirmed: wait until every instance's cache lease has expired.
             new CompletableFuture<Boolean>()
-                    .completeOnTimeout(true, leasesEnd - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .completeOnTimeout(true, leasesEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .join();
         }
     }

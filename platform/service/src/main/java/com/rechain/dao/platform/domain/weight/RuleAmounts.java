@@ -73,15 +73,15 @@ public final class RuleAmounts {
         return pointers.isEmpty();
     }
 
-    public Conversion convert(int from, int to) {
+    public Conversion convert(int fromDecimals, int toDecimals) {
         JsonNode copy = json.deepCopy();
-        for (String pointer : from == to ? List.<String>of() : pointers) {
+        for (String pointer : fromDecimals == toDecimals ? List.<String>of() : pointers) {
             int last = pointer.lastIndexOf('/');
             ObjectNode parent = (ObjectNode) copy.at(pointer.substring(0, last));
             boolean fits =
                     pointer.contains(ROOTS)
-                            ? convertRoots(parent, from, to)
-                            : convertAmount(parent, pointer.substring(last + 1), from, to);
+                            ? convertRoots(parent, fromDecimals, toDecimals)
+                            : convertAmount(parent, pointer.substring(last + 1), fromDecimals, toDecimals);
             if (!fits) {
                 return new Conversion.Unfit(pointer.substring(1).replace('/', '.'));
             }
@@ -98,9 +98,9 @@ public final class RuleAmounts {
         return value.isTextual() && ABOVE_ZERO.matcher(value.asText()).matches();
     }
 
-    private static boolean convertAmount(ObjectNode parent, String name, int from, int to) {
+    private static boolean convertAmount(ObjectNode parent, String name, int fromDecimals, int toDecimals) {
         Optional<BigInteger> weight =
-                WeightScale.convert(new BigInteger(parent.path(name).asText()), from, to);
+                WeightScale.convert(new BigInteger(parent.path(name).asText()), fromDecimals, toDecimals);
         weight.ifPresent(converted -> parent.put(name, converted.toString()));
         return weight.isPresent();
     }
@@ -109,12 +109,12 @@ public final class RuleAmounts {
      * Converts a quorum that is a multiple of a square root. The root scales only by the root of
      * the factor, so the multiple makes up the rest.
      */
-    private static boolean convertRoots(ObjectNode roots, int from, int to) {
+    private static boolean convertRoots(ObjectNode roots, int fromDecimals, int toDecimals) {
         if (!isAboveZero(roots.path("denominator"))) {
             return true;
         }
-        BigInteger top = new BigInteger(roots.path("numerator").asText()).multiply(root(to));
-        BigInteger bottom = new BigInteger(roots.path("denominator").asText()).multiply(root(from));
+        BigInteger top = new BigInteger(roots.path("numerator").asText()).multiply(root(toDecimals));
+        BigInteger bottom = new BigInteger(roots.path("denominator").asText()).multiply(root(fromDecimals));
         BigInteger common = top.gcd(bottom);
         roots.put("numerator", top.divide(common).toString());
         roots.put("denominator", bottom.divide(common).toString());

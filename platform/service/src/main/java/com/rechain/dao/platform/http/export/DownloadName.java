@@ -34,16 +34,16 @@ public record DownloadName(String kind, String id, @Nullable String title) {
         if (safe.isEmpty()) {
             return header;
         }
-        return header + parameter("%s-%s.%s".formatted(kind, safe, extension));
+        return header + filenameParameter("%s-%s.%s".formatted(kind, safe, extension));
     }
 
     /** The value of {@code Content-Disposition} for a file that has only this name. */
     public static String header(String name) {
-        return "attachment" + parameter(name);
+        return "attachment" + filenameParameter(name);
     }
 
     /** Encodes the name by RFC 8187, which, unlike form encoding, allows no asterisk. */
-    private static String parameter(String name) {
+    private static String filenameParameter(String name) {
         return "; filename*=UTF-8''"
                 + URLEncoder.encode(name, UTF_8).replace("+", "%20").replace("*", "%2A");
     }

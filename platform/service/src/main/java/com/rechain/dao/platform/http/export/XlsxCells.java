@@ -24,7 +24,7 @@ final class XlsxCells {
 
     // Spreadsheets store a date as the number of days since this instant.
     private static final Instant DAY_ZERO = Instant.parse("1899-12-30T00:00:00Z");
-    private static final BigDecimal DAY = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
+    private static final BigDecimal MILLIS_PER_DAY = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
 
     private final StringBuilder xml = new StringBuilder();
 
@@ -68,7 +68,7 @@ final class XlsxCells {
 
     private static String days(Instant instant) {
         return BigDecimal.valueOf(Duration.between(DAY_ZERO, instant).toMillis())
-                .divide(DAY, 10, RoundingMode.HALF_UP)
+                .divide(MILLIS_PER_DAY, 10, RoundingMode.HALF_UP)
                 .toPlainString();
     }
 

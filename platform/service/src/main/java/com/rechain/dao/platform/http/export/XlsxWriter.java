@@ -39,7 +39,7 @@ final class XlsxWriter implements TableWriter {
     private final XlsxCells cells = new XlsxCells();
     private final XlsxColumns columns = new XlsxColumns();
     private final int maxRows;
-    private @Nullable List<byte[]> waiting = new ArrayList<>();
+    private @Nullable List<byte[]> bufferedRows = new ArrayList<>();
     private byte[] headerRow = {};
     private int rows;
     private int sheets;
@@ -61,13 +61,13 @@ final class XlsxWriter implements TableWriter {
         if (headerRow.length == 0) {
             headerRow = row;
         }
-        if (waiting == null) {
+        if (bufferedRows == null) {
             add(row);
             return;
         }
         columns.measure(values);
-        waiting.add(row);
-        if (waiting.size() == MEASURED_ROWS) {
+        bufferedRows.add(row);
+        if (bufferedRows.size() == MEASURED_ROWS) {
             writeWaitingRows();
         }
     }
@@ -86,9 +86,9 @@ final class XlsxWriter implements TableWriter {
     }
 
     private void writeWaitingRows() throws IOException {
-        List<byte[]> measured = waiting;
+        List<byte[]> measured = bufferedRows;
         if (measured != null) {
-            waiting = null;
+            bufferedRows = null;
             writeColumns();
             for (byte[] row : measured) {
                 add(row);

@@ -31,11 +31,11 @@ class AllowedMethods {
             return Arrays.stream(method.getAnnotations())
                     .map(annotation -> annotation.annotationType().getAnnotation(HttpMethod.class))
                     .filter(verb -> verb != null)
-                    .map(verb -> new Route(form(path), verb.value()))
+                    .map(verb -> new Route(pathPattern(path), verb.value()))
                     .findFirst();
         }
 
-        private static Pattern form(String path) {
+        private static Pattern pathPattern(String path) {
             String plain = ("/" + path).replaceAll("/+", "/").replaceAll("/$", "");
             return Pattern.compile(plain.replaceAll("\\{[^}]+}", "[^/]+") + "/?");
         }

@@ -87,7 +87,7 @@ final class JsonProblems {
     }
 
     private static Problem unreadable(StreamReadException e) {
-        String place = place(e.getLocation());
+        String place = position(e.getLocation());
         // The parser distinguishes these errors only by their messages.
         String reason = String.valueOf(e.getOriginalMessage());
         if (reason.startsWith("Duplicate field")) {
@@ -100,7 +100,7 @@ final class JsonProblems {
         return PlatformProblem.MALFORMED_REQUEST.with("The body is not valid JSON" + place + ".");
     }
 
-    private static String place(@Nullable JsonLocation location) {
+    private static String position(@Nullable JsonLocation location) {
         return location == null
                 ? ""
                 : " at line %d, column %d".formatted(location.getLineNr(), location.getColumnNr());

@@ -68,7 +68,7 @@ public class QueryParameterFilter {
             Boolean takesMany = known.get(name);
             if (takesMany == null) {
                 if (!IGNORED.matcher(name).matches()) {
-                    errors.add(new FieldError(name, "known-parameter", unknown(known.keySet())));
+                    errors.add(new FieldError(name, "known-parameter", unknownParameterMessage(known.keySet())));
                 }
             } else if (!MAY_BE_EMPTY.contains(name)
                     && given.getAll(name).stream().anyMatch(String::isBlank)) {
@@ -82,7 +82,7 @@ public class QueryParameterFilter {
         return errors;
     }
 
-    private static String unknown(Set<String> known) {
+    private static String unknownParameterMessage(Set<String> known) {
         return known.isEmpty()
                 ? "This route has no query parameters."
                 : "This route has no such query parameter. It has: "

@@ -22,17 +22,17 @@ import org.jspecify.annotations.Nullable;
 @Provider
 @ConstrainedTo(RuntimeType.SERVER)
 public class UncompressedBody implements ReaderInterceptor {
-    private static final int GZIP = 0x1F8B;
+    private static final int GZIP_MAGIC = 0x1F8B;
     // Chunks of an upload are exempt, because they can begin with any bytes.
-    private static final MediaType PART = new MediaType("application", "partial-upload");
+    private static final MediaType PARTIAL_UPLOAD = new MediaType("application", "partial-upload");
 
     @Override
     public Object aroundReadFrom(ReaderInterceptorContext context) throws IOException {
-        if (PART.isCompatible(context.getMediaType())) {
+        if (PARTIAL_UPLOAD.isCompatible(context.getMediaType())) {
             return context.proceed();
         }
         PushbackInputStream body = new PushbackInputStream(context.getInputStream(), 2);
-        if (firstTwo(body) == GZIP) {
+        if (firstTwo(body) == GZIP_MAGIC) {
             throw compressed("gzip");
         }
         context.setInputStream(body);

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 /** Parses times in requests, and explains what is wrong with invalid ones. */
 public final class TimeText {
     private static final int LAST_YEAR = 9999;
-    private static final int LONGEST_REPEATED = 40;
-    private static final String SEND =
+    private static final int MAX_ECHOED_LENGTH = 40;
+    private static final String FORMAT_HINT =
             "Send a time with its offset, such as 2026-12-24T18:00:00+01:00.";
     private static final Pattern END_OF_DAY =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)T24:00(?::00(?:\\.0+)?)?(Z|[+-]\\d\\d:\\d\\d)?");
@@ -53,11 +53,11 @@ public final class TimeText {
             return "%s has no offset, so it could be in any time zone. Send %sZ for UTC, or an offset such as +01:00."
                     .formatted(text, text);
         }
-        boolean repeatable =
+        boolean mayEcho =
                 !text.isBlank()
-                        && text.length() <= LONGEST_REPEATED
+                        && text.length() <= MAX_ECHOED_LENGTH
                         && text.chars().noneMatch(Character::isISOControl);
-        return (repeatable ? text : "This") + " is not a time we can read. " + SEND;
+        return (mayEcho ? text : "This") + " is not a time we can read. " + FORMAT_HINT;
     }
 
     /** {@code duration} in words: "366 days", "90 minutes". */
@@ -84,7 +84,7 @@ public final class TimeText {
             return "%s: a day has no hour 24. For its end send %sT00:00:00%s."
                     .formatted(text, next, offset);
         } catch (DateTimeException _) {
-            return text + " is not a date in the calendar. " + SEND;
+            return text + " is not a date in the calendar. " + FORMAT_HINT;
         }
     }
 

@@ -51,17 +51,17 @@ public class Timeouts {
     }
 
     static @Nullable Missing missing(Throwable failure) {
-        boolean sql = false;
+        boolean sawSqlException = false;
         int depth = 0;
         for (Throwable cause = failure;
                 cause != null && depth < MAX_CAUSE_DEPTH;
                 cause = cause.getCause(), depth++) {
-            sql |= cause instanceof SQLException;
+            sawSqlException |= cause instanceof SQLException;
             if (cause instanceof SQLException && meansNoConnection(cause.getMessage())) {
                 return Missing.POOL;
             }
             if (isTimeLimit(cause)) {
-                return sql ? Missing.DATABASE : Missing.REMOTE;
+                return sawSqlException ? Missing.DATABASE : Missing.REMOTE;
             }
         }
         return null;

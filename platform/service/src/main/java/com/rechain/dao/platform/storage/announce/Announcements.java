@@ -202,7 +202,7 @@ public class Announcements {
                 case "beat" -> onHeartbeat(parts[1], Long.parseLong(parts[2]), parts[3]);
                 case "tell" -> onAnnouncements(parts[1], Long.parseLong(parts[2]), parts[3]);
                 case "ack" -> receipts.received(Long.parseLong(parts[2]), parts[1]);
-                case "bye" -> lease.left(parts[1]);
+                case "bye" -> lease.recordShutdown(parts[1]);
                 case "echo" -> lease.recordOlderVersion();
                 default -> apply(message);
             }

@@ -59,13 +59,13 @@ final class Receipts {
     Awaited expect(Audience audience) {
         Awaited pending = new Awaited(audience);
         // Without its own lease, this instance assumes that the others cannot renew theirs either.
-        long longest =
+        long timeoutNanos =
                 lease.holds()
                         ? AnnouncementLease.LENGTH.toNanos()
                         : lease.holders(audience).values().stream().max(Long::compare).orElse(0L);
         awaited.put(pending.number, pending);
         pending.heardByAll
-                .completeOnTimeout(false, longest, TimeUnit.NANOSECONDS)
+                .completeOnTimeout(false, timeoutNanos, TimeUnit.NANOSECONDS)
                 .thenRun(() -> awaited.remove(pending.number));
         return pending;
     }

@@ -21,11 +21,11 @@ final class Subscription {
     private static final long LONGEST_SILENCE_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long LONGEST_ATTEMPT_NANOS = Duration.ofSeconds(30).toNanos();
 
-    private final long begun = System.nanoTime();
+    private final long startedAtNanos = System.nanoTime();
     private final List<String> channels;
     private final Listener listener;
     private final AtomicBoolean over = new AtomicBoolean();
-    private volatile long lastReceived;
+    private volatile long lastReceivedNanos;
     private volatile boolean subscribed;
     private volatile @Nullable RedisConnection connection;
 
@@ -64,8 +64,8 @@ final class Subscription {
         long now = System.nanoTime();
         return over.get()
                 || (subscribed
-                        ? now - lastReceived > LONGEST_SILENCE_NANOS
-                        : now - begun > LONGEST_ATTEMPT_NANOS);
+                        ? now - lastReceivedNanos > LONGEST_SILENCE_NANOS
+                        : now - startedAtNanos > LONGEST_ATTEMPT_NANOS);
     }
 
     private void listen(RedisConnection connected) {
@@ -83,7 +83,7 @@ final class Subscription {
     }
 
     private void receive(Response push) {
-        lastReceived = System.nanoTime();
+        lastReceivedNanos = System.nanoTime();
         switch (over.get() ? "late" : push.get(0).toString()) {
             case "subscribe" -> {
                 if (push.get(2).toInteger() >= channels.size() && !subscribed) {

@@ -36,13 +36,13 @@ final class ClockBounds {
 
     long earliest(long nanos) {
         Reading reading = known;
-        long passed = (nanos - reading.nanos()) / 1_000;
-        return reading.earliest() + passed - Math.abs(passed) / DRIFT - 1;
+        long elapsedMicros = (nanos - reading.nanos()) / 1_000;
+        return reading.earliest() + elapsedMicros - Math.abs(elapsedMicros) / DRIFT - 1;
     }
 
     long latest(long nanos) {
         Reading reading = known;
-        long passed = (nanos - reading.nanos()) / 1_000;
-        return reading.latest() + passed + Math.abs(passed) / DRIFT + 1;
+        long elapsedMicros = (nanos - reading.nanos()) / 1_000;
+        return reading.latest() + elapsedMicros + Math.abs(elapsedMicros) / DRIFT + 1;
     }
 }

@@ -51,9 +51,9 @@ public class PrimaryTime {
      * Otherwise a value that is loaded right after a change could not be cached.
      */
     public long earliestAfter(long required) {
-        long ahead = required - earliest();
-        if (ahead >= 0 && ahead < LONGEST_WAIT_MICROS) {
-            LockSupport.parkNanos((ahead + 10) * 1_000);
+        long aheadMicros = required - earliest();
+        if (aheadMicros >= 0 && aheadMicros < LONGEST_WAIT_MICROS) {
+            LockSupport.parkNanos((aheadMicros + 10) * 1_000);
         }
         return earliest();
     }
@@ -62,14 +62,14 @@ public class PrimaryTime {
     public void measure(Connection primary) throws SQLException {
         try (PreparedStatement statement = primary.prepareStatement(NOW)) {
             // In this order, a delay between the two lines counts as error, not as an offset.
-            long asked = System.nanoTime();
-            long before = Micros.of(Instant.now());
+            long sentNanos = System.nanoTime();
+            long localMicros = Micros.of(Instant.now());
             try (ResultSet row = statement.executeQuery()) {
-                long answered = System.nanoTime();
+                long receivedNanos = System.nanoTime();
                 row.next();
-                long error = (answered - asked) / 2_000;
-                bounds.add(asked, row.getLong(1), answered);
-                clock.adjust(row.getLong(1) - before - error, error);
+                long errorMicros = (receivedNanos - sentNanos) / 2_000;
+                bounds.add(sentNanos, row.getLong(1), receivedNanos);
+                clock.adjust(row.getLong(1) - localMicros - errorMicros, errorMicros);
             }
         }
     }

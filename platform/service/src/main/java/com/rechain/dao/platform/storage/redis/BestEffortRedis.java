@@ -26,7 +26,7 @@ public class BestEffortRedis {
 
     private final Redis redis;
     private final Duration timeout;
-    private final AtomicLong nextTry = new AtomicLong();
+    private final AtomicLong nextTryNanos = new AtomicLong();
     private final Timer answered;
     private final Timer failed;
     private volatile boolean unavailable;
@@ -82,7 +82,7 @@ public class BestEffortRedis {
     }
 
     private @Nullable Response recordFailure(long startedAt, Throwable failure) {
-        nextTry.set(System.nanoTime() + PAUSE_NANOS);
+        nextTryNanos.set(System.nanoTime() + PAUSE_NANOS);
         unavailable = true;
         failed.record(System.nanoTime() - startedAt, TimeUnit.NANOSECONDS);
         LOG.debugf("Redis does not answer; not used for one second: %s", failure.toString());
@@ -90,8 +90,8 @@ public class BestEffortRedis {
     }
 
     private boolean mayTryAgain() {
-        long due = nextTry.get();
+        long due = nextTryNanos.get();
         long now = System.nanoTime();
-        return now - due >= 0 && nextTry.compareAndSet(due, now + PAUSE_NANOS);
+        return now - due >= 0 && nextTryNanos.compareAndSet(due, now + PAUSE_NANOS);
     }
 }

@@ -17,7 +17,7 @@ public final class CallBatcher<Q, A> {
 
     private final Function<List<Q>, CompletableFuture<List<A>>> call;
     private final Queue<Waiting<Q, A>> waiting = new ArrayDeque<>();
-    private boolean underWay;
+    private boolean isCallRunning;
 
     /**
      * @param call looks up a batch and returns the results in order; it must always complete
@@ -33,10 +33,10 @@ public final class CallBatcher<Q, A> {
         Waiting<Q, A> mine = new Waiting<>(question, new CompletableFuture<>());
         synchronized (this) {
             waiting.add(mine);
-            if (underWay) {
+            if (isCallRunning) {
                 return mine.answer();
             }
-            underWay = true;
+            isCallRunning = true;
         }
         callAll();
         return mine.answer();
@@ -64,7 +64,7 @@ public final class CallBatcher<Q, A> {
         while (batch.size() < MAX_BATCH_SIZE && !waiting.isEmpty()) {
             batch.add(waiting.remove());
         }
-        underWay = !batch.isEmpty();
+        isCallRunning = !batch.isEmpty();
         return batch;
     }
 

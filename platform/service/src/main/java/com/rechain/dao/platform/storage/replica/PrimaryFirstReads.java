@@ -23,7 +23,7 @@ public class PrimaryFirstReads {
     private final ReplicaReads replica;
     private final Freshness freshness;
     private final PrimaryTime time;
-    private final AtomicLong nextTry = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextTryNanos = new AtomicLong(System.nanoTime());
 
     PrimaryFirstReads(
             Primary primary, ReplicaReads replica, Freshness freshness, PrimaryTime time) {
@@ -62,14 +62,14 @@ public class PrimaryFirstReads {
             LongSupplier required,
             SqlFunction<Connection, Versioned<T>> onPrimary,
             SqlFunction<Connection, T> onReplica) {
-        if (System.nanoTime() - nextTry.get() >= 0) {
+        if (System.nanoTime() - nextTryNanos.get() >= 0) {
             try {
                 return primary.call(onPrimary);
             } catch (IllegalStateException e) {
                 if (!Unavailability.isCauseOf(e)) {
                     throw e;
                 }
-                nextTry.set(System.nanoTime() + PAUSE_NANOS);
+                nextTryNanos.set(System.nanoTime() + PAUSE_NANOS);
             }
         }
         return replica.read(required.getAsLong(), onReplica);

@@ -16,11 +16,11 @@ import java.time.LocalDateTime;
  */
 @ApplicationScoped
 public class ExpiredRows {
-    private static final int STEP = 2_000;
+    private static final int ROWS_PER_STEP = 2_000;
     // A step ends at an instant, not after a number of rows, because a sharded schema counts rows
     // per shard.
     private static final String END_OF_STEP =
-            "SELECT %2$s FROM %1$s WHERE %2$s < ? ORDER BY %2$s LIMIT 1 OFFSET " + (STEP - 1);
+            "SELECT %2$s FROM %1$s WHERE %2$s < ? ORDER BY %2$s LIMIT 1 OFFSET " + (ROWS_PER_STEP - 1);
     // The hint makes each shard commit its own rows. Only Vitess reads it; for other databases it
     // is a comment.
     private static final String DELETE =
@@ -42,16 +42,16 @@ public class ExpiredRows {
      * @return the number of deleted rows
      */
     public long delete(String table, String column, Duration kept) throws SQLException {
-        LocalDateTime limit = Columns.dateTime(clock.instant().minus(kept));
+        LocalDateTime cutoff = Columns.dateTime(clock.instant().minus(kept));
         long deleted = 0;
         try (Connection connection = primary.getConnection();
                 PreparedStatement end =
                         connection.prepareStatement(END_OF_STEP.formatted(table, column))) {
-            end.setObject(1, limit);
+            end.setObject(1, cutoff);
             while (true) {
                 try (ResultSet row = end.executeQuery()) {
                     if (!row.next()) {
-                        return deleted + delete(connection, table, column, "<", limit);
+                        return deleted + delete(connection, table, column, "<", cutoff);
                     }
                     LocalDateTime until = row.getObject(1, LocalDateTime.class);
                     deleted += delete(connection, table, column, "<=", until);

@@ -70,7 +70,7 @@ class AnnouncementLeaseTest {
         lease.recordHeartbeat("other", "voting");
         beatAt(0);
 
-        lease.left("other");
+        lease.recordShutdown("other");
         beatAt(30);
 
         assertThat(lease.completeSince()).isZero();

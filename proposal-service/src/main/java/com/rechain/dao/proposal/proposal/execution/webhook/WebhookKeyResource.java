@@ -67,7 +67,7 @@ public class WebhookKeyResource {
             case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
             case PermissionOutcome.Admitted _ ->
                     keys.of(spaceId)
-                            .map(key -> secret(new WebhookKeyView(spaceId, key)))
+                            .map(key -> uncachedResponse(new WebhookKeyView(spaceId, key)))
                             .orElseGet(() ->
                                     ProblemResponses.of(
                                             PlatformProblem.NOT_FOUND.with(
@@ -75,9 +75,9 @@ public class WebhookKeyResource {
         };
     }
 
-    private static Response secret(WebhookKeyView key) {
-        CacheControl never = new CacheControl();
-        never.setNoStore(true);
-        return Response.ok(key).cacheControl(never).build();
+    private static Response uncachedResponse(WebhookKeyView key) {
+        CacheControl noStore = new CacheControl();
+        noStore.setNoStore(true);
+        return Response.ok(key).cacheControl(noStore).build();
     }
 }

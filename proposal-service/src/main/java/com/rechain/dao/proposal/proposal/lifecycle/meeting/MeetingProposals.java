@@ -71,7 +71,7 @@ public class MeetingProposals implements MeetingVotes {
         part.withdrawn().forEach(choice -> vote.withdraw(choice, now));
         proposals.persistAndFlush(vote);
         versions.save(vote, vote.authorId(), now);
-        events.published(vote);
+        events.sendPublished(vote);
         transitions.saveAndAnnounce(vote, Transition.PUBLISHED, now);
     }
 

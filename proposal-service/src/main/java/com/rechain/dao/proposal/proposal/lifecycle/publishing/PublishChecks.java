@@ -68,13 +68,13 @@ public class PublishChecks {
     /** Checks the locked draft, so that no action can be added after the check. */
     private static Optional<Problem> checkRole(
             Proposal draft, SpaceRole author, SpaceSettings settings) {
-        SpaceRole least = settings.settings().proposing().actingRole();
-        return draft.plan().actions().isEmpty() || author.isAtLeast(least)
+        SpaceRole minRole = settings.settings().proposing().actingRole();
+        return draft.plan().actions().isEmpty() || author.isAtLeast(minRole)
                 ? Optional.empty()
                 : Optional.of(
                         PlatformProblem.FORBIDDEN.with(
                                 "To publish a proposal with actions, you need the role "
-                                        + least
+                                        + minRole
                                         + " or higher in this space (proposing.actionsRole)."));
     }
 

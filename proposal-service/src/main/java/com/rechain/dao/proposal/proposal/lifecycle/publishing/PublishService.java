@@ -104,11 +104,11 @@ public class PublishService {
         FrozenSettings frozenSettings = terms.withDelay(draft.plan().delaySeconds());
         if (frozenSettings.signOffs() > 0) {
             draft.askForSignatures(rules, frozenSettings, now);
-            events.signingOpened(draft, frozenSettings, now);
+            events.sendSigningOpened(draft, frozenSettings, now);
             return transitions.saveAndAnnounce(draft, Transition.SIGNING, now);
         }
         draft.publish(rules, frozenSettings, startsAt, now);
-        events.published(draft);
+        events.sendPublished(draft);
         return transitions.saveAndAnnounce(draft, Transition.PUBLISHED, now);
     }
 }

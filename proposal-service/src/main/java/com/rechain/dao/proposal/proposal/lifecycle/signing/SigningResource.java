@@ -102,7 +102,7 @@ public class SigningResource {
                 access.onPrimary(id, userId),
                 id,
                 row ->
-                        spaces.closed(row.spaceId())
+                        spaces.refusalIfClosed(row.spaceId())
                                 .map(ProblemResponses::of)
                                 .orElseGet(() -> sign(row, userId)));
     }

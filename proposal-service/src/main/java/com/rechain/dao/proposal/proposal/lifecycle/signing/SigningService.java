@@ -89,7 +89,7 @@ public class SigningService {
             return transitions.saveAndAnnounce(proposal, Transition.SIGNED, now);
         }
         proposal.openSigned(window.start(), now);
-        events.published(proposal);
+        events.sendPublished(proposal);
         return transitions.saveAndAnnounce(proposal, Transition.PUBLISHED, now);
     }
 

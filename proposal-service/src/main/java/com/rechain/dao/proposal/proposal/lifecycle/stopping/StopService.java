@@ -94,11 +94,11 @@ public class StopService {
         if (needed == null) {
             return ProposalTransitions.wrongState(proposal, now);
         }
-        Authority held = authority(request, vote, kind);
-        if (held == null) {
-            return new LifecycleOutcome.NotAllowed(whoCancels(proposal));
+        Authority callerAuthority = authority(request, vote, kind);
+        if (callerAuthority == null) {
+            return new LifecycleOutcome.NotAllowed(cancelForbiddenMessage(proposal));
         }
-        if (held.compareTo(needed) < 0) {
+        if (callerAuthority.compareTo(needed) < 0) {
             return ProposalTransitions.wrongState(proposal, now);
         }
         if (proposal.lease().isHeldAt(now)) {
@@ -109,7 +109,7 @@ public class StopService {
 
     private LifecycleOutcome markCanceled(Proposal proposal, UUID by, String reason, Instant now) {
         proposal.cancel(by, reason, now);
-        events.canceled(proposal, by, reason, now);
+        events.sendCanceled(proposal, by, reason, now);
         return transitions.saveAndAnnounce(proposal, Transition.CANCELED, now);
     }
 
@@ -126,13 +126,13 @@ public class StopService {
                 : null;
     }
 
-    private static String whoCancels(Proposal proposal) {
+    private static String cancelForbiddenMessage(Proposal proposal) {
         return "The author may cancel the proposal until voting begins. Guardians, moderators, admins and owners"
                 + " may do so until the vote is decided. Roles with a veto may do so until the actions are executed: %s."
                         .formatted(vetoRoles(proposal));
     }
 
-    private static String whoVetoes(Proposal proposal) {
+    private static String vetoForbiddenMessage(Proposal proposal) {
         return "Only these roles may veto the proposal, as named when it was published: %s."
                 .formatted(vetoRoles(proposal));
     }
@@ -169,7 +169,7 @@ public class StopService {
 
     private LifecycleOutcome veto(Proposal proposal, Stop request, Instant now) {
         if (!request.mayVeto(proposal.enactment().terms())) {
-            return new LifecycleOutcome.NotAllowed(whoVetoes(proposal));
+            return new LifecycleOutcome.NotAllowed(vetoForbiddenMessage(proposal));
         }
         ProposalState state = proposal.stateAt(now);
         if (state != ProposalState.CHALLENGE && state != ProposalState.QUEUED) {
@@ -179,7 +179,7 @@ public class StopService {
             return new LifecycleOutcome.ActionRunning();
         }
         proposal.veto(request.callerId(), request.reason(), now);
-        events.vetoed(proposal, request.callerId(), request.reason(), now);
+        events.sendVetoed(proposal, request.callerId(), request.reason(), now);
         return transitions.saveAndAnnounce(proposal, Transition.VETOED, now);
     }
 }

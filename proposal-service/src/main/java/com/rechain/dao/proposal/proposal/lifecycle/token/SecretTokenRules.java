@@ -42,9 +42,9 @@ final class SecretTokenRules {
                     "At most %d tokens can take part in a secret vote. Exclude large holders, or hold an open vote."
                             .formatted(SecretLimits.WEIGHT));
         }
-        int most = TokenRule.weightDecimalsFor(total, spaceDecimals);
+        int maxDecimals = TokenRule.weightDecimalsFor(total, spaceDecimals);
         return IntStream.rangeClosed(
-                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), spaceDecimals), most)
+                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), spaceDecimals), maxDecimals)
                 .filter(decimals -> decimals == spaceDecimals || canConvert(draft, decimals))
                 .mapToObj(decimals -> convert(rules, token, decimals))
                 .flatMap(Optional::stream)
@@ -53,7 +53,7 @@ final class SecretTokenRules {
                 .orElseGet(() ->
                         refused(
                                 "A secret vote on this token has %d decimals. Round the amounts in the rules and actions to these, and change the minimum balance only in an open vote."
-                                        .formatted(most)));
+                                        .formatted(maxDecimals)));
     }
 
     /** False if an amount does not fit, or an action sets a minimum balance (never converted). */

@@ -85,7 +85,7 @@ class OrdinaryVoteKind implements VoteKind {
                 now);
         proposals.index(next);
         versions.save(next, next.authorId(), now);
-        events.published(next);
+        events.sendPublished(next);
         changes.fire(new ProposalChanged(next.id(), next.spaceId(), Transition.PUBLISHED));
     }
 }

@@ -66,7 +66,7 @@ public class StartAnnouncer {
     private Instant announce(Proposal proposal, Instant now) {
         Instant opensAt = Objects.requireNonNull(proposal.timeline().opensAt());
         proposal.start(opensAt, now);
-        events.started(proposal, opensAt);
+        events.sendStarted(proposal, opensAt);
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.STARTED));
         return opensAt;
     }

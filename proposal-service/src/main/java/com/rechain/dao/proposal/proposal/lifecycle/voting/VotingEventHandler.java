@@ -112,7 +112,7 @@ public class VotingEventHandler implements EventHandler {
 
     private void markElectorateReady(ElectorateReady ready) {
         Instant readyAt = required(ready.readyAt(), "readyAt").truncatedTo(ChronoUnit.MICROS);
-        Proposal proposal = locked(ready.proposalId());
+        Proposal proposal = lockProposal(ready.proposalId());
         if (proposal.status() != ProposalStatus.PUBLISHED
                 || proposal.timeline().electorateReadyAt() != null) {
             return;
@@ -130,7 +130,7 @@ public class VotingEventHandler implements EventHandler {
         ProposalOutcome outcome = required(result.outcome(), "outcome");
         Instant certifiedAt =
                 required(result.certifiedAt(), "certifiedAt").truncatedTo(ChronoUnit.MICROS);
-        Proposal proposal = locked(result.proposalId());
+        Proposal proposal = lockProposal(result.proposalId());
         if (proposal.status() != ProposalStatus.PUBLISHED) {
             return;
         }
@@ -139,10 +139,10 @@ public class VotingEventHandler implements EventHandler {
             Instant now = clock.instant();
             starts.announceIfDue(proposal, now.isBefore(certifiedAt) ? certifiedAt : now);
             proposal.conclude(outcome, certifiedAt, clock.instant());
-            events.concluded(proposal, outcome, certifiedAt);
+            events.sendConcluded(proposal, outcome, certifiedAt);
             Timelock lock = proposal.timelock();
             if (lock != null) {
-                events.queued(proposal, lock);
+                events.sendQueued(proposal, lock);
             }
             CertifiedResult certified =
                     Objects.requireNonNullElse(result.result(), CertifiedResult.MISSING);
@@ -160,7 +160,7 @@ public class VotingEventHandler implements EventHandler {
         Instant endsAt = required(move.endsAt(), "endsAt").truncatedTo(ChronoUnit.MICROS);
         Instant movedAt = required(move.movedAt(), "movedAt").truncatedTo(ChronoUnit.MICROS);
         MoveReason reason = required(move.reason(), "reason");
-        Proposal proposal = locked(move.proposalId());
+        Proposal proposal = lockProposal(move.proposalId());
         MovedEnd before = proposal.movedEnd();
         boolean running =
                 proposal.status() == ProposalStatus.PUBLISHED
@@ -173,12 +173,12 @@ public class VotingEventHandler implements EventHandler {
         starts.announceIfDue(proposal, now.isBefore(movedAt) ? movedAt : now);
         SortKeys keys = proposal.sortKeys();
         proposal.moveEnd(endsAt, movedAt, now);
-        events.extended(proposal, endsAt, reason.name(), movedAt);
+        events.sendExtended(proposal, endsAt, reason.name(), movedAt);
         changes.fire(new ProposalChanged(proposal.id(), proposal.spaceId(), Transition.EXTENDED));
         sorting.recordIfChanged(proposal.id(), keys, proposal.sortKeys(), now);
     }
 
-    private Proposal locked(@Nullable UUID proposalId) {
+    private Proposal lockProposal(@Nullable UUID proposalId) {
         UUID id = required(proposalId, "proposalId");
         return proposals
                 .lock(id)

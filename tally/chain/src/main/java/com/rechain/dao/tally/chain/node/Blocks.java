@@ -13,7 +13,7 @@ import java.util.function.Function;
 public final class Blocks {
 
     /** A healthy node has the state of every block that is older than this. */
-    private static final Duration USUAL_LAG = Duration.ofMinutes(1);
+    private static final Duration MAX_NODE_LAG = Duration.ofMinutes(1);
 
     private Blocks() {}
 
@@ -33,7 +33,7 @@ public final class Blocks {
         } catch (NodeException e) {
             if (!e.lacksBlock()
                     || latest.number() == 0
-                    || latest.time().isBefore(now.minus(USUAL_LAG))) {
+                    || latest.time().isBefore(now.minus(MAX_NODE_LAG))) {
                 throw e;
             }
             return reader.apply(byNumber(nodes, latest.number() - 1));

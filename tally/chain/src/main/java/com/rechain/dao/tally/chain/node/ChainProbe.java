@@ -9,7 +9,7 @@ import java.util.Optional;
 public final class ChainProbe {
 
     /** An ordinary node keeps the state of only 128 blocks, so probe further back. */
-    private static final long OLD_STATE = 200;
+    private static final long PROBE_DEPTH_BLOCKS = 200;
 
     private ChainProbe() {}
 
@@ -29,7 +29,7 @@ public final class ChainProbe {
                     result -> Hex.bytes(result.asText()),
                     "eth_getCode",
                     Multicall.ADDRESS.hex(),
-                    Hex.quantity(Math.max(0, finalized - OLD_STATE)));
+                    Hex.quantity(Math.max(0, finalized - PROBE_DEPTH_BLOCKS)));
             return Optional.empty();
         } catch (NodeException e) {
             return Optional.of("The chain needs %s. %s".formatted(needed, e.getMessage()));

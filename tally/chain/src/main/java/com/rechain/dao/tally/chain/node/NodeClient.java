@@ -34,7 +34,7 @@ import javax.net.ssl.SSLException;
 final class NodeClient {
 
     /** Twice the size of 10,000 logs, which is the usual limit of providers. */
-    static final int MOST_BYTES = 16 << 20;
+    static final int MAX_RESPONSE_BYTES = 16 << 20;
 
     /**
      * Sentinel result of a call that ran out of gas. Nodes report an error, but the contract is at
@@ -54,7 +54,7 @@ final class NodeClient {
     private final HttpRequest.Builder template;
     private final long chainId;
     private final Duration timeout;
-    private volatile boolean isOnChain;
+    private volatile boolean isChainIdVerified;
 
     NodeClient(HttpClient http, URI url, long chainId, Duration timeout) {
         this.http = http;
@@ -86,12 +86,12 @@ final class NodeClient {
     }
 
     private void requireChain() throws IOException {
-        if (!isOnChain) {
+        if (!isChainIdVerified) {
             long actual = Hex.number(result("eth_chainId").asText());
             if (actual != chainId) {
                 throw new NodeException(Failure.UNREACHABLE, "is on chain " + actual);
             }
-            isOnChain = true;
+            isChainIdVerified = true;
         }
     }
 
@@ -141,14 +141,14 @@ final class NodeClient {
         var pending =
                 http.sendAsync(
                         template.copy().POST(HttpRequest.BodyPublishers.ofByteArray(body)).build(),
-                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
+                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
         try {
             return pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
             throw new NodeException(Failure.BUSY, "did not answer in time");
         } catch (ExecutionException e) {
             // Check the chain id again: another node may come up under the same URL.
-            isOnChain = false;
+            isChainIdVerified = false;
             throw switch (e.getCause()) {
                 case ConnectException _, HttpConnectTimeoutException _ ->
                         new NodeException(Failure.UNREACHABLE, "cannot be reached");

@@ -33,7 +33,7 @@ final class NodeErrors {
     /** Converts a JSON-RPC error to an exception. */
     static NodeException of(JsonNode error) {
         int code = error.path("code").asInt();
-        String words = words(error);
+        String words = errorText(error);
         if (code == 402 || QUOTA.matcher(words).find()) {
             return quotaUsedUp();
         }
@@ -45,7 +45,7 @@ final class NodeErrors {
 
     /** Converts an HTTP status other than 200, and any error in the body, to an exception. */
     static NodeException of(int status, JsonNode error) {
-        String words = words(error);
+        String words = errorText(error);
         if (status == 402 || QUOTA.matcher(words).find()) {
             return quotaUsedUp();
         }
@@ -75,7 +75,7 @@ final class NodeErrors {
                 : Optional.empty();
     }
 
-    private static String words(JsonNode error) {
+    private static String errorText(JsonNode error) {
         return error.path("message").asText() + "\n" + error.path("data").asText();
     }
 

@@ -38,8 +38,8 @@ public final class HolderScanner {
 
     private final Nodes nodes;
     private final Address contract;
-    private final long mostBlocks;
-    private final boolean expectsCuts;
+    private final long maxRangeBlocks;
+    private final boolean expectsTruncation;
     private long range;
     private boolean hasMetLimit;
     private int longestAnswer = 1;
@@ -48,16 +48,16 @@ public final class HolderScanner {
         this(nodes, contract, WIDEST_RANGE);
     }
 
-    public HolderScanner(Nodes nodes, Address contract, long mostBlocks) {
-        this(nodes, contract, mostBlocks, false);
+    public HolderScanner(Nodes nodes, Address contract, long maxRangeBlocks) {
+        this(nodes, contract, maxRangeBlocks, false);
     }
 
-    private HolderScanner(Nodes nodes, Address contract, long mostBlocks, boolean expectsCuts) {
+    private HolderScanner(Nodes nodes, Address contract, long maxRangeBlocks, boolean expectsTruncation) {
         this.nodes = nodes;
         this.contract = contract;
-        this.mostBlocks = mostBlocks;
-        this.expectsCuts = expectsCuts;
-        range = Math.min(FIRST_RANGE, mostBlocks);
+        this.maxRangeBlocks = maxRangeBlocks;
+        this.expectsTruncation = expectsTruncation;
+        range = Math.min(FIRST_RANGE, maxRangeBlocks);
     }
 
     /**
@@ -93,7 +93,7 @@ public final class HolderScanner {
                 }
                 continue;
             }
-            if (!expectsCuts || logs.size() < longestAnswer) {
+            if (!expectsTruncation || logs.size() < longestAnswer) {
                 grow(logs.size());
                 return step(completeUntil(logs, from, last), logs);
             }
@@ -129,7 +129,7 @@ public final class HolderScanner {
     /** Grows slowly once a limit is known, so that few calls fail. */
     private void grow(int logs) {
         if (logs < ENOUGH_LOGS) {
-            range = Math.min(mostBlocks, range + (hasMetLimit ? range / 8 + 1 : range));
+            range = Math.min(maxRangeBlocks, range + (hasMetLimit ? range / 8 + 1 : range));
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.function.LongConsumer;
  * each credential.
  */
 final class BallotBox {
-    private static final int AT_ONCE = 512;
+    private static final int BATCH_SIZE = 512;
 
     private final Election election;
     private final Map<String, BigInteger> weights = new HashMap<>();
@@ -64,17 +64,17 @@ final class BallotBox {
     void fill(EventReader events, LongConsumer progress) throws IOException {
         long done = 0;
         while (events.isAt("Ballot")) {
-            List<EventReader.Event> some = new ArrayList<>();
-            while (some.size() < AT_ONCE && events.isAt("Ballot")) {
-                some.add(events.take("Ballot"));
+            List<EventReader.Event> batch = new ArrayList<>();
+            while (batch.size() < BATCH_SIZE && events.isAt("Ballot")) {
+                batch.add(events.take("Ballot"));
             }
             tally =
-                    some.parallelStream()
+                    batch.parallelStream()
                             .map(this::check)
                             .reduce(EncryptedTally::plus)
                             .map(tally::plus)
                             .orElseThrow();
-            done += some.size();
+            done += batch.size();
             progress.accept(done);
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Reads and writes old-style tar, without the final empty blocks that break belenios-tool. */
 final class Tar {
     private static final int BLOCK = 512;
-    private static final int LARGEST = 64 << 20;
+    private static final int MAX_FILE_BYTES = 64 << 20;
 
     private Tar() {}
 
@@ -48,7 +48,7 @@ final class Tar {
                 header.length() == BLOCK && header.substring(124, 135).matches("[0-7]{11}"),
                 "the public data are no tar file, or are cut off");
         long size = Long.parseLong(header, 124, 135, 8);
-        BrokenException.unless(size <= LARGEST, "a file of the public data is larger than 64 MB");
+        BrokenException.unless(size <= MAX_FILE_BYTES, "a file of the public data is larger than 64 MB");
         byte[] content = in.readNBytes((int) size);
         int padding = Math.floorMod(-size, BLOCK);
         BrokenException.unless(

@@ -71,10 +71,10 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
         Point signer = certificates.get(index - 1).verification();
         List<Point> coefficients =
                 Messages.list(
-                        Messages.parse(SignedMessage.read(signed).from(signer)).path("coefexps"),
+                        Messages.parse(SignedMessage.read(signed).requireSignedBy(signer)).path("coefexps"),
                         threshold,
                         Messages::point);
-        new SignedMessage(agreement(coefficients), Proof.read(signature)).from(signer);
+        new SignedMessage(agreement(coefficients), Proof.read(signature)).requireSignedBy(signer);
         return coefficients;
     }
 
@@ -89,7 +89,7 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
     Point key(int index, JsonNode json, List<List<Point>> polynomials) {
         Point key = ProvenKey.check(json);
         new SignedMessage(key.toString(), Proof.read(json.path("signature")))
-                .from(certificates.get(index - 1).verification());
+                .requireSignedBy(certificates.get(index - 1).verification());
         BrokenException.unless(
                 key.equals(
                         Point.sum(polynomials.stream().map(one -> valueAt(index, one)).toList())),

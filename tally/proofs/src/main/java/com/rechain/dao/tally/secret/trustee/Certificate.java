@@ -42,7 +42,7 @@ public final class Certificate {
         SignedMessage signed = SignedMessage.read(json);
         JsonNode keys = Messages.parse(signed.message());
         Point verification = Messages.point(keys.path("verification"));
-        signed.from(verification);
+        signed.requireSignedBy(verification);
         BrokenException.unless(
                 keys.path("context").equals(seat.toJson()),
                 "a certificate is for another place in a group");

@@ -20,7 +20,7 @@ record SignedMessage(String message, Proof signature) {
     }
 
     /** Returns the message, or throws unless {@code key} has signed it. */
-    String from(Point key) {
+    String requireSignedBy(Point key) {
         BrokenException.unless(
                 signature.isSignedBy(key, context(message)), "the signature of a trustee is false");
         return message;

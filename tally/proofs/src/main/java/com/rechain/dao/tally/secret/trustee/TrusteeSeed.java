@@ -32,8 +32,8 @@ public record TrusteeSeed(String text) {
 
     public JsonNode certificate(Certificate.Seat seat) {
         ObjectNode keys = Messages.object().set("context", seat.toJson());
-        return sign(keys.put("verification", Point.of(signing()).toString())
-                        .put("encryption", Point.of(receiving()).toString())
+        return sign(keys.put("verification", Point.of(signingKey()).toString())
+                        .put("encryption", Point.of(decryptionKey()).toString())
                         .toString())
                 .toJson();
     }
@@ -49,7 +49,7 @@ public record TrusteeSeed(String text) {
         List<String> secrets =
                 IntStream.range(0, ceremony.certificates().size())
                         .mapToObj(i ->
-                                send(
+                                signAndEncrypt(
                                         ceremony.certificates().get(i).encryption(),
                                         Messages.object()
                                                 .put(
@@ -60,8 +60,8 @@ public record TrusteeSeed(String text) {
                 Messages.object()
                         .put(
                                 "polynomial",
-                                send(
-                                        Point.of(receiving()),
+                                signAndEncrypt(
+                                        Point.of(decryptionKey()),
                                         Messages.object()
                                                 .set("polynomial", Messages.texts(coefficients))));
         json.set("secrets", Messages.texts(secrets));
@@ -92,7 +92,7 @@ public record TrusteeSeed(String text) {
         for (int i = 0; i < polynomials.size(); i++) {
             List<Point> coefficients = ceremony.checkPolynomial(i + 1, polynomials.get(i));
             BigInteger value =
-                    receive(
+                    decryptAndVerify(
                             ceremony.certificates().get(i).verification(),
                             polynomials.get(i).path("secrets").path(index - 1).asText(),
                             "secret");
@@ -107,25 +107,25 @@ public record TrusteeSeed(String text) {
         return Messages.object()
                 .put(
                         "private_key",
-                        send(Point.of(receiving()), kept.put("decryption_key", share.toString())))
+                        signAndEncrypt(Point.of(decryptionKey()), kept.put("decryption_key", share.toString())))
                 .set("public_key", key);
     }
 
     /** Decrypts the trustee's secret share from the {@code private_key} of round 3. */
     public BigInteger open(String privateKey) {
-        return receive(Point.of(signing()), privateKey, "decryption_key");
+        return decryptAndVerify(Point.of(signingKey()), privateKey, "decryption_key");
     }
 
     /** The key that the log had during the ceremony; empty for a share that was made without it. */
     public Optional<Fingerprint> logKey(String privateKey) {
-        return Fingerprint.parse(receive(Point.of(signing()), privateKey).path("log_key").asText());
+        return Fingerprint.parse(decryptAndVerify(Point.of(signingKey()), privateKey).path("log_key").asText());
     }
 
     /** Whether one of the certificates of a group is that of this seed. */
     public boolean isIn(SpaceTrustees group) {
         return group.certificates().stream()
                 .map(Certificate::verification)
-                .anyMatch(Point.of(signing())::equals);
+                .anyMatch(Point.of(signingKey())::equals);
     }
 
     @Override
@@ -133,7 +133,7 @@ public record TrusteeSeed(String text) {
         return "a trustee's seed";
     }
 
-    private String send(Point recipient, JsonNode message) {
+    private String signAndEncrypt(Point recipient, JsonNode message) {
         String signed =
                 sign(Messages.object()
                                 .put("recipient", recipient.toString())
@@ -160,24 +160,24 @@ public record TrusteeSeed(String text) {
                 .toString();
     }
 
-    private BigInteger receive(Point sender, String encrypted, String field) {
-        return Scalars.parse(Messages.text(receive(sender, encrypted).path(field)));
+    private BigInteger decryptAndVerify(Point sender, String encrypted, String field) {
+        return Scalars.parse(Messages.text(decryptAndVerify(sender, encrypted).path(field)));
     }
 
-    private JsonNode receive(Point sender, String encrypted) {
+    private JsonNode decryptAndVerify(Point sender, String encrypted) {
         JsonNode json = Messages.parse(encrypted);
         Ciphertext key = Ciphertext.read(json, Point::parse);
         byte[] plain =
                 aes(
                         Cipher.DECRYPT_MODE,
-                        key.beta().minus(key.alpha().times(receiving())),
+                        key.beta().minus(key.alpha().times(decryptionKey())),
                         key.alpha(),
                         HexFormat.of().parseHex(Messages.text(json.path("data"))));
         JsonNode sent =
                 Messages.parse(
-                        SignedMessage.read(Messages.parse(new String(plain, UTF_8))).from(sender));
+                        SignedMessage.read(Messages.parse(new String(plain, UTF_8))).requireSignedBy(sender));
         BrokenException.unless(
-                sent.path("recipient").asText().equals(Point.of(receiving()).toString()),
+                sent.path("recipient").asText().equals(Point.of(decryptionKey()).toString()),
                 "a message is for another trustee");
         return Messages.parse(Messages.text(sent.path("message")));
     }
@@ -204,14 +204,14 @@ public record TrusteeSeed(String text) {
     }
 
     private SignedMessage sign(String message) {
-        return SignedMessage.of(signing(), message);
+        return SignedMessage.of(signingKey(), message);
     }
 
-    private BigInteger signing() {
+    private BigInteger signingKey() {
         return Scalars.hash("sk|" + text);
     }
 
-    private BigInteger receiving() {
+    private BigInteger decryptionKey() {
         return Scalars.hash("dk|" + text);
     }
 }

@@ -22,8 +22,8 @@ import java.util.zip.ZipFile;
 public final class Archive {
     private static final int PROGRESS_EVERY = 100_000;
 
-    private static final int MAX_FILE = 32 << 20;
-    private static final int MAX_LINE = 4 << 20;
+    private static final int MAX_FILE_BYTES = 32 << 20;
+    private static final int MAX_LINE_BYTES = 4 << 20;
     private static final int MAX_NESTED_MEGABYTES = 1_024;
 
     private final ArchiveContents contents;
@@ -96,7 +96,7 @@ public final class Archive {
 
     public <T> T read(ArchiveFile file, Function<String, T> parser) {
         try (InputStream in = open(file)) {
-            byte[] bytes = in.readNBytes(MAX_FILE);
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES);
             if (in.read() >= 0) {
                 throw new IOException("it is larger than 32 MB");
             }
@@ -126,7 +126,7 @@ public final class Archive {
                     }
                 }
                 line.write(part, start, length - start);
-                if (line.size() > MAX_LINE) {
+                if (line.size() > MAX_LINE_BYTES) {
                     throw new IOException("it is longer than 4 MB");
                 }
             }

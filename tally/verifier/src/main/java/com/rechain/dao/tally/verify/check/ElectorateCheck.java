@@ -243,9 +243,9 @@ public final class ElectorateCheck {
     /** Moves each admitted invitee's weight to the account that accepted the invitation. */
     private void admit(RecordCheck records) {
         boolean areMarked = !records.field(VoteRecord.Kind.ELECTORATE, "invitees").isMissingNode();
-        Set<UUID> open = new HashSet<>(areMarked ? lastLeaves : weights.keySet());
+        Set<UUID> openInvitations = new HashSet<>(areMarked ? lastLeaves : weights.keySet());
         // An invitee must not have delegated: the new account's ballot could not reclaim it.
-        flows.forEach(flow -> flow.via().forEach(open::remove));
+        flows.forEach(flow -> flow.via().forEach(openInvitations::remove));
         findings.require(
                 invitees == 0 || rules.inviteesEligible(),
                 "The electorate has invitees, though the rules admit none.");
@@ -256,7 +256,7 @@ public final class ElectorateCheck {
             UUID voterId = Fields.id(admission.fields(), "voterId");
             BigInteger weight = weights.getOrDefault(inviteeId, BigInteger.ZERO);
             if (findings.require(
-                    open.remove(inviteeId)
+                    openInvitations.remove(inviteeId)
                             && !delegates.containsKey(inviteeId)
                             && weights.putIfAbsent(voterId, weight) == null,
                     "Voter %s was admitted without an open invitation, or had a vote already.",

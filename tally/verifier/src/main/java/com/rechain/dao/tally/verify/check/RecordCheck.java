@@ -64,7 +64,7 @@ public final class RecordCheck {
         }
         WordingCheck.run(vote, check, findings);
         EndCheck.run(vote, check, findings);
-        check.page(archive);
+        check.checkPage(archive);
         return check;
     }
 
@@ -233,7 +233,7 @@ public final class RecordCheck {
                 "The result was logged before the vote was over.");
     }
 
-    private void page(Archive archive) {
+    private void checkPage(Archive archive) {
         if (archive.has(ArchiveFile.PAGE)) {
             findings.require(
                     archive.read(

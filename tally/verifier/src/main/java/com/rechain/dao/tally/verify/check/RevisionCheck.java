@@ -136,18 +136,18 @@ final class RevisionCheck {
                                 "The log has a ballot of %s, and the archive has none: a ballot was dropped.",
                                 voterId));
         long unlabelled = 0;
-        long open = 0;
+        long unexplained = 0;
         boolean inOrder = true;
         for (int number = 0; number < voters.length; number++) {
             unlabelled += entries.isExplained(number) ? 0 : 1;
-            open += entries.isExplained(number) ? -unlabelledBefore[number] : 1;
-            inOrder &= open >= 0 || !isWhole;
-            open = Math.max(open, 0);
+            unexplained += entries.isExplained(number) ? -unlabelledBefore[number] : 1;
+            inOrder &= unexplained >= 0 || !isWhole;
+            unexplained = Math.max(unexplained, 0);
         }
         findings.require(
-                open == 0,
+                unexplained == 0,
                 "The log has %d entries of this vote that the archive does not explain: a ballot was dropped, changed, or put back to an earlier one.",
-                open);
+                unexplained);
         findings.require(inOrder, "A ballot replaces more ballots than the log has before it.");
         return unlabelled;
     }

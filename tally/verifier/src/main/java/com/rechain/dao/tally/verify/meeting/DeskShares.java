@@ -34,9 +34,9 @@ final class DeskShares {
     private final Members members;
     private final JournalFile atStart;
     private final JournalFile known;
-    private final Map<UUID, JournalLine> proxies;
-    private final Map<UUID, JournalLine> door;
-    private final Map<UUID, UUID> holders;
+    private final Map<UUID, JournalLine> lastProxyLine;
+    private final Map<UUID, JournalLine> lastCheckInOrOut;
+    private final Map<UUID, UUID> holderByGiver;
     private final Set<UUID> givers;
 
     /**
@@ -48,15 +48,15 @@ final class DeskShares {
         this.atStart = atStart;
         this.known = known;
         members = new Members(vote);
-        holders = atStart.journal().proxiesAt(vote.start());
+        holderByGiver = atStart.journal().proxiesAt(vote.start());
         givers = vote.flows().stream().map(Flow::ownerId).collect(Collectors.toSet());
-        proxies =
+        lastProxyLine =
                 last(
                         atStart.journal(entry -> entry.carriedFrom() == null),
                         vote.start(),
                         JournalLine.Kind.PROXY,
                         JournalLine.Kind.PROXY_ENDED);
-        door = last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
+        lastCheckInOrOut = last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
     }
 
     /** Adds the desk's rows to the statement, and returns all members that they cover. */
@@ -66,7 +66,7 @@ final class DeskShares {
                 List.of(
                         new Part(
                                 "Proxies that officers entered",
-                                entered(),
+                                withProxyEnteredByOfficer(),
                                 "Officers have entered proxies."),
                         new Part(
                                 "Proxies carried over from an earlier meeting",
@@ -74,16 +74,16 @@ final class DeskShares {
                                 "Proxies were carried over from an earlier meeting."),
                         new Part(
                                 "Proxies that an officer ended",
-                                ended(),
+                                withProxyEndedByOfficer(),
                                 "An officer has ended a proxy."),
                         new Part("Proxies that did not count", lapsed(), "A proxy did not count."),
                         new Part(
                                 "Checked in, and cast nothing",
-                                silent(JournalLine.Kind.IN),
+                                checkedButNotCast(JournalLine.Kind.IN),
                                 "Members were checked in and cast nothing."),
                         new Part(
                                 "Checked out by an officer",
-                                silent(JournalLine.Kind.OUT),
+                                checkedButNotCast(JournalLine.Kind.OUT),
                                 "An officer has checked a member out."),
                         new Part(
                                 "Entries that an officer undid",
@@ -107,7 +107,7 @@ final class DeskShares {
     /** The givers without a ballot whose proxy lapsed because its holder was excluded. */
     Set<UUID> ofExcludedHolders() {
         Set<UUID> excluded = Set.copyOf(vote.ids(Kind.ELECTORATE, "excluded"));
-        return members.where(id -> hasLapsed(id) && excluded.contains(holders.get(id)));
+        return members.where(id -> hasLapsed(id) && excluded.contains(holderByGiver.get(id)));
     }
 
     /**
@@ -118,29 +118,29 @@ final class DeskShares {
         Set<UUID> found =
                 members.withGivers(
                         members.where(id ->
-                                Stream.of(door.get(id), proxies.get(id))
+                                Stream.of(lastCheckInOrOut.get(id), lastProxyLine.get(id))
                                         .anyMatch(line -> line != null && line.by().equals(id))));
         // A standing delegation, made outside the meeting, has no line in the journal.
-        givers.stream().filter(id -> !holders.containsKey(id)).forEach(found::add);
+        givers.stream().filter(id -> !holderByGiver.containsKey(id)).forEach(found::add);
         found.removeAll(members.withGivers(online));
         found.removeAll(vote.voters());
         return found;
     }
 
     private boolean hasLapsed(UUID id) {
-        return holders.containsKey(id) && !givers.contains(id) && !vote.voters().contains(id);
+        return holderByGiver.containsKey(id) && !givers.contains(id) && !vote.voters().contains(id);
     }
 
-    private Set<UUID> entered() {
+    private Set<UUID> withProxyEnteredByOfficer() {
         return members.where(id ->
                 !vote.hasOwnBallot(id)
-                        && holders.containsKey(id)
-                        && isByOfficer(proxies, id, JournalLine.Kind.PROXY));
+                        && holderByGiver.containsKey(id)
+                        && isByOfficer(lastProxyLine, id, JournalLine.Kind.PROXY));
     }
 
     private Set<UUID> carriedOver() {
         return members.where(id ->
-                !vote.hasOwnBallot(id) && holders.containsKey(id) && !proxies.containsKey(id));
+                !vote.hasOwnBallot(id) && holderByGiver.containsKey(id) && !lastProxyLine.containsKey(id));
     }
 
     /**
@@ -158,7 +158,7 @@ final class DeskShares {
                         !vote.hasOwnBallot(id)
                                 && (in.contains(id) != otherIn.contains(id)
                                         || !Objects.equals(
-                                                holders.get(id), otherHolders.get(id)))));
+                                                holderByGiver.get(id), otherHolders.get(id)))));
     }
 
     private Set<UUID> lapsed() {
@@ -167,38 +167,38 @@ final class DeskShares {
         return lapsed;
     }
 
-    private Set<UUID> ended() {
+    private Set<UUID> withProxyEndedByOfficer() {
         return members.where(id ->
                 !vote.voters().contains(id)
-                        && isByOfficer(proxies, id, JournalLine.Kind.PROXY_ENDED));
+                        && isByOfficer(lastProxyLine, id, JournalLine.Kind.PROXY_ENDED));
     }
 
     /**
      * The members whose weight was not cast, and whom (or whose proxy holder) an officer checked in
      * or out.
      */
-    private Set<UUID> silent(JournalLine.Kind kind) {
+    private Set<UUID> checkedButNotCast(JournalLine.Kind kind) {
         return members.uncounted(
-                members.withGivers(members.where(id -> isByOfficer(door, id, kind))));
+                members.withGivers(members.where(id -> isByOfficer(lastCheckInOrOut, id, kind))));
     }
 
     private Set<UUID> changedAfterTheEnd() {
-        Set<UUID> then = there(enteredInTime());
-        Set<UUID> now = there(known.journal());
-        return members.where(id -> then.contains(id) != now.contains(id));
+        Set<UUID> atVoteEnd = attendees(enteredInTime());
+        Set<UUID> atCount = attendees(known.journal());
+        return members.where(id -> atVoteEnd.contains(id) != atCount.contains(id));
     }
 
     private void addLateChange(Statement statement, Findings findings) {
-        Set<UUID> atEnd = members.where(there(enteredInTime())::contains);
-        Share then = members.weigh(members.withGivers(atEnd));
-        Share now = members.weigh(members.withGivers(vote.ids(Kind.ATTENDED, "inPerson")));
+        Set<UUID> atEnd = members.where(attendees(enteredInTime())::contains);
+        Share atVoteEnd = members.weigh(members.withGivers(atEnd));
+        Share atCount = members.weigh(members.withGivers(vote.ids(Kind.ATTENDED, "inPerson")));
         String text =
                 "At the end: weight %s, members: %d. Counted afterwards: weight %s, members: %d."
                         .formatted(
-                                statement.amount(then.weight()),
-                                then.members(),
-                                statement.amount(now.weight()),
-                                now.members());
+                                statement.amount(atVoteEnd.weight()),
+                                atVoteEnd.members(),
+                                statement.amount(atCount.weight()),
+                                atCount.members());
         statement.add("  Attendance changed after the end", text);
         findings.caveat(
                 "The attendance of a vote was changed after its end (vote %d). %s"
@@ -210,7 +210,7 @@ final class DeskShares {
     }
 
     /** The members who were checked in according to the journal, or voted themselves. */
-    private Set<UUID> there(Journal journal) {
+    private Set<UUID> attendees(Journal journal) {
         Set<UUID> there = new HashSet<>(vote.senders());
         vote.ids(Kind.PAPER, "voters").forEach(there::remove);
         there.addAll(journal.inDuring(vote.start(), vote.end()));

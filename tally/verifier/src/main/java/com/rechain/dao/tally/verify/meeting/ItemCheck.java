@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class ItemCheck {
 
     /** The item in the notice; a missing node if it was added during the meeting. */
-    private final JsonNode noticed;
+    private final JsonNode itemInNotice;
 
     private final Statements statements;
     private final Findings findings;
     private final Set<Remark> remarks = EnumSet.noneOf(Remark.class);
-    private final List<Rules> ofAmendments = new ArrayList<>();
+    private final List<Rules> amendmentRules = new ArrayList<>();
     private final Set<String> questions = new HashSet<>();
     private @Nullable String textHash;
     private @Nullable String rulesHash;
@@ -47,23 +47,23 @@ final class ItemCheck {
     /** An amendment that won its vote. Applying it must be the item's next step. */
     private record Accepted(UUID voteId, String newHash) {}
 
-    ItemCheck(JsonNode noticed, Statements statements, Findings findings) {
+    ItemCheck(JsonNode itemInNotice, Statements statements, Findings findings) {
         this.statements = statements;
-        this.noticed = noticed;
+        this.itemInNotice = itemInNotice;
         this.findings = findings;
-        if (!noticed.isMissingNode()) {
-            textHash = noticed.path("textHash").asText();
-            rulesHash = noticed.path("rulesHash").asText();
+        if (!itemInNotice.isMissingNode()) {
+            textHash = itemInNotice.path("textHash").asText();
+            rulesHash = itemInNotice.path("rulesHash").asText();
         }
     }
 
     /** Checks a vote with a result: on the motion, an amendment, or a second round. */
-    void voted(JsonNode opened, ShownVote vote) {
+    void checkVote(JsonNode opened, ShownVote vote) {
         requireNoneAccepted();
-        if (noticed.isMissingNode()) {
+        if (itemInNotice.isMissingNode()) {
             remarks.add(Remark.UNANNOUNCED);
-        } else if (!noticed.path("title").asText().equals(vote.title())) {
-            findings.note("The notice has this item as: %s", noticed.path("title").asText());
+        } else if (!itemInNotice.path("title").asText().equals(vote.title())) {
+            findings.note("The notice has this item as: %s", itemInNotice.path("title").asText());
         }
         String question =
                 opened.has("baseHash")
@@ -82,12 +82,12 @@ final class ItemCheck {
     }
 
     /** Records a canceled vote, so that the item's next vote counts as a repeat. */
-    void canceled() {
+    void recordCanceled() {
         requireNoneAccepted();
         hasCanceled = true;
     }
 
-    void amended(JsonNode record, Officers officers) {
+    void checkAmendedRecord(JsonNode record, Officers officers) {
         String newHash = Fields.text(record, "newHash");
         requireText(Fields.text(record, "oldHash"));
         remarks.add(record.hasNonNull("voteId") ? Remark.AMENDED : Remark.BY_CHAIR);
@@ -100,11 +100,11 @@ final class ItemCheck {
         } else {
             requireNoneAccepted();
             findings.require(
-                    officers.isByPresentChair(record),
+                    officers.isByCurrentChair(record),
                     "An item was amended by neither a vote nor a chair.");
             findings.note(
                     "The chair has amended an item without a vote: %s",
-                    noticed.path("title").asText("one that was added"));
+                    itemInNotice.path("title").asText("one that was added"));
             findings.caveat("The chair has amended an item without a vote.");
         }
         textHash = newHash;
@@ -116,9 +116,9 @@ final class ItemCheck {
         if (firstRound != null && !hasSecondRound && SecondRoundCheck.isDue(firstRound)) {
             statements.add(firstRound.id(), Remark.ROUND_DUE);
         }
-        if (firstRound == null && noticed.hasNonNull("textHash")) {
+        if (firstRound == null && itemInNotice.hasNonNull("textHash")) {
             findings.note(
-                    "This item of the notice was not decided: %s", noticed.path("title").asText());
+                    "This item of the notice was not decided: %s", itemInNotice.path("title").asText());
             findings.caveat("An item of the notice was not decided.");
         }
     }
@@ -128,20 +128,20 @@ final class ItemCheck {
         requireText(hash(vote, vote.frame().choices()));
         findings.require(
                 isAmended
-                        || noticed.isMissingNode()
-                        || (noticed.path("title").asText().equals(vote.title())
-                                && Fields.texts(noticed, "choices").equals(vote.frame().choices())),
+                        || itemInNotice.isMissingNode()
+                        || (itemInNotice.path("title").asText().equals(vote.title())
+                                && Fields.texts(itemInNotice, "choices").equals(vote.frame().choices())),
                 "The title or the options are not those that the notice shows.");
         findings.require(
                 rulesHash == null || rulesHash.equals(rules.hash()),
                 "The rules are not those that were announced.");
         rulesHash = rules.hash();
-        if (!noticed.isMissingNode()
-                && !Fields.texts(noticed, "choices").equals(vote.frame().choices())) {
+        if (!itemInNotice.isMissingNode()
+                && !Fields.texts(itemInNotice, "choices").equals(vote.frame().choices())) {
             statements.add(vote.id(), Remark.OTHER_OPTIONS);
         }
         findings.require(
-                ofAmendments.stream()
+                amendmentRules.stream()
                         .allMatch(amendment ->
                                 (amendment.quorum().equals(rules.quorum())
                                                 || rules.quorum().base() == QuorumBase.AGAINST)
@@ -174,7 +174,7 @@ final class ItemCheck {
                         && !rules.provisions().survey()
                         && rules.provisions().veto() == null,
                 "An amendment was not decided by simple majority.");
-        ofAmendments.add(rules);
+        amendmentRules.add(rules);
         statements.add(vote.id(), Remark.AMENDMENT);
         accepted =
                 vote.outcome().equals(Verdict.SUCCEEDED.name())

@@ -25,7 +25,7 @@ record JournalAuthority(
         for (int index = 0; index < file.size(); index++) {
             JournalFile.Entry entry = file.entries().get(index);
             Integer undoes = entry.undoes();
-            boolean isWhole =
+            boolean isWellFormed =
                     undoes == null
                             ? !entry.postponed()
                             : undoes >= 1
@@ -33,7 +33,7 @@ record JournalAuthority(
                                     && undone.add(undoes)
                                     && repeats(entry, file.entries().get(undoes - 1));
             if (findings.require(
-                    isWhole,
+                    isWellFormed,
                     "Line %d of the journal does not undo an earlier line that still holds.",
                     index + 1)) {
                 checkAuthor(entry);

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class JournalCheck {
 
     /** Allows for clock skew between instances, and for the delay in storing a line. */
-    static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
+    static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private final JournalFile file;
     private final List<JsonNode> notices;
@@ -85,12 +85,12 @@ final class JournalCheck {
         Map<UUID, UUID> proxies = atStart.journal().proxiesAt(vote.start());
         Set<UUID> in = atEnd.journal().inDuring(vote.start(), vote.end());
         checkProxies(vote, proxies);
-        Set<UUID> there =
+        Set<UUID> attendees =
                 Stream.concat(in.stream(), vote.senders().stream())
                         .filter(vote.own()::containsKey)
                         .collect(Collectors.toSet());
         findings.require(
-                there.equals(Set.copyOf(vote.ids(Kind.ATTENDED, "inPerson"))),
+                attendees.equals(Set.copyOf(vote.ids(Kind.ATTENDED, "inPerson"))),
                 "The attendance is not that of the journal.");
         if (!isPostal()) {
             checkVoters(vote, atEnd, in);
@@ -118,21 +118,21 @@ final class JournalCheck {
                         && file.entries().stream()
                                 .skip(size)
                                 .noneMatch(entry ->
-                                        entry.line().at().isBefore(until.minus(CLOCK_ERROR))),
+                                        entry.line().at().isBefore(until.minus(MAX_CLOCK_SKEW))),
                 "The record %s does not use the journal as it was then.",
                 kind);
         return file.first(size);
     }
 
     private void checkProxies(MeetingVote vote, Map<UUID, UUID> proxies) {
-        boolean takesStanding = isPostal() && vote.shown().rules().mostOwners() == 0;
+        boolean allowsStandingDelegations = isPostal() && vote.shown().rules().mostOwners() == 0;
         Map<UUID, UUID> unused = new HashMap<>(proxies);
         for (Flow flow : vote.flows()) {
             boolean isGiven =
                     unused.remove(flow.ownerId(), flow.targetId())
                             && flow.amount().equals(vote.own().get(flow.ownerId()));
             findings.require(
-                    isGiven || (takesStanding && !proxies.containsKey(flow.ownerId())),
+                    isGiven || (allowsStandingDelegations && !proxies.containsKey(flow.ownerId())),
                     "%s votes for %s without a proxy in the journal.",
                     flow.targetId(),
                     flow.ownerId());
@@ -162,7 +162,7 @@ final class JournalCheck {
      */
     private void checkVoters(MeetingVote vote, JournalFile known, Set<UUID> in) {
         Set<UUID> onPaper = Set.copyOf(vote.ids(Kind.PAPER, "voters"));
-        Instant from = vote.start().minus(CLOCK_ERROR);
+        Instant from = vote.start().minus(MAX_CLOCK_SKEW);
         Set<UUID> plausible =
                 known.journal(
                                 entry -> {
@@ -172,7 +172,7 @@ final class JournalCheck {
                                             ? isArrival || line.heldAt() == null
                                             : !isArrival || line.at().isBefore(from);
                                 })
-                        .inDuring(from, vote.end().plus(CLOCK_ERROR));
+                        .inDuring(from, vote.end().plus(MAX_CLOCK_SKEW));
         for (UUID voterId : vote.voters()) {
             UUID senderId = vote.records().castBy().getOrDefault(voterId, voterId);
             findings.require(

@@ -36,10 +36,10 @@ public final class MeetingCheck {
     private final Statements statements;
     private final Findings findings;
     private final Map<UUID, Span> spans = new HashMap<>();
-    private final Set<UUID> held = new HashSet<>();
+    private final Set<UUID> postalItemsVotedOn = new HashSet<>();
     private final Map<UUID, VoteEntries> entries = new LinkedHashMap<>();
     private final Map<UUID, ItemCheck> items = new LinkedHashMap<>();
-    private final Map<UUID, String> decided = new LinkedHashMap<>();
+    private final Map<UUID, String> decidedTitles = new LinkedHashMap<>();
     private final RegisterCheck register = new RegisterCheck();
     private boolean isPostal;
 
@@ -94,7 +94,7 @@ public final class MeetingCheck {
         LoggedRecords records =
                 LoggedRecords.check(archive, meetingId, entriesOf(archive, meetingId), findings);
         List<JsonNode> notices = records.of(Kind.NOTICE);
-        boolean isWhole =
+        boolean runsFromNoticeToMinutes =
                 !notices.isEmpty()
                         && notices.stream()
                                 .filter(notice -> !Notices.isCorrection(notice))
@@ -104,10 +104,10 @@ public final class MeetingCheck {
                         && KINDS.stream().mapToInt(kind -> records.of(kind).size()).sum()
                                 == records.all().size();
         if (findings.require(
-                isWhole,
+                runsFromNoticeToMinutes,
                 "The records are not those of a meeting from one notice to its minutes.")) {
-            requireSealed(ArchiveFile.JOURNAL, records.all().getLast().path("journalHash"));
-            requireSealed(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
+            requireHashInMinutes(ArchiveFile.JOURNAL, records.all().getLast().path("journalHash"));
+            requireHashInMinutes(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
             follow(records);
             OrderCheck.run(records, spans, findings);
             checkPage(notices.getLast());
@@ -124,7 +124,7 @@ public final class MeetingCheck {
         TermsCheck terms = new TermsCheck(notice, statements, findings);
         terms.describe(meetingId);
         isPostal = JournalCheck.isPostal(notice);
-        takeAgenda(notice);
+        resetAgenda(notice);
         Officers officers = Officers.of(records, findings);
         JournalCheck journal =
                 new JournalCheck(archive, records.of(Kind.NOTICE), statements, findings);
@@ -139,14 +139,14 @@ public final class MeetingCheck {
                 corrected.describe(meetingId);
                 if (!journal.isPostal()) {
                     terms = corrected;
-                    takeAgenda(notice);
+                    resetAgenda(notice);
                 }
             } else if (LoggedRecords.is(record, Kind.AMENDED)) {
-                itemOf(record).amended(record, officers);
+                itemOf(record).checkAmendedRecord(record, officers);
             } else if (LoggedRecords.is(record, Kind.OPENED)) {
-                MeetingVote vote = open(Fields.id(record, "voteId")).orElse(null);
+                MeetingVote vote = checkOpenedVote(Fields.id(record, "voteId")).orElse(null);
                 if (vote == null) {
-                    itemOf(record).canceled();
+                    itemOf(record).recordCanceled();
                 } else {
                     follow(record, vote, terms, journal);
                     officers.check(vote, findings);
@@ -154,13 +154,13 @@ public final class MeetingCheck {
             }
         }
         items.values().forEach(ItemCheck::finish);
-        if (decided.isEmpty()) {
+        if (decidedTitles.isEmpty()) {
             findings.caveat("No vote of this meeting has a result.");
         }
     }
 
     /** Resets the items to this notice's agenda. No vote before a correction decided anything. */
-    private void takeAgenda(JsonNode notice) {
+    private void resetAgenda(JsonNode notice) {
         items.clear();
         for (JsonNode item : notice.path("items")) {
             findings.require(
@@ -172,18 +172,18 @@ public final class MeetingCheck {
 
     private void follow(JsonNode opened, MeetingVote vote, TermsCheck terms, JournalCheck journal) {
         ItemCheck item = itemOf(opened);
-        if (journal.isPostal() && held.add(Fields.id(opened, "itemId"))) {
+        if (journal.isPostal() && postalItemsVotedOn.add(Fields.id(opened, "itemId"))) {
             terms.checkPostalWindow(vote);
         }
-        item.voted(opened, vote.shown());
+        item.checkVote(opened, vote.shown());
         terms.check(vote);
         journal.check(vote);
         register.check(vote, statements);
-        decided.put(vote.shown().id(), vote.shown().title());
+        decidedTitles.put(vote.shown().id(), vote.shown().title());
     }
 
     /** Checks a vote's nested archive; empty if it was canceled, is missing or does not belong. */
-    private Optional<MeetingVote> open(UUID voteId) {
+    private Optional<MeetingVote> checkOpenedVote(UUID voteId) {
         boolean isThere =
                 findings.require(
                                 !entries.containsKey(voteId),
@@ -224,13 +224,13 @@ public final class MeetingCheck {
             findings.require(
                     archive.read(
                             ArchiveFile.PAGE,
-                            ArchivePage.ofMeeting(Fields.text(notice, "title"), decided)::equals),
+                            ArchivePage.ofMeeting(Fields.text(notice, "title"), decidedTitles)::equals),
                     "%s does not show this meeting as it is.",
                     ArchiveFile.PAGE.path());
         }
     }
 
-    private void requireSealed(ArchiveFile file, JsonNode hash) {
+    private void requireHashInMinutes(ArchiveFile file, JsonNode hash) {
         findings.require(
                 archive.read(file, Sha256::hex).equals(hash.asText()),
                 "%s is not the one that the minutes have in the log.",

@@ -15,15 +15,15 @@ final class Notices {
     }
 
     static void check(JsonNode before, JsonNode correction, Findings findings) {
-        boolean keepsAgenda = agree(before, correction, "items", "paper", "proxyLimit");
+        boolean keepsAgenda = haveEqualFields(before, correction, "items", "paper", "proxyLimit");
         boolean isPostal = JournalCheck.isPostal(before);
         findings.require(
-                agree(before, correction, "spaceId")
+                haveEqualFields(before, correction, "spaceId")
                         && isPostal == JournalCheck.isPostal(correction)
                         && !Fields.instant(correction, "at").isBefore(Fields.instant(before, "at"))
                         && (!isPostal
                                 || (keepsAgenda
-                                        && agree(before, correction, "startsAt", "endsAt"))),
+                                        && haveEqualFields(before, correction, "startsAt", "endsAt"))),
                 "A correction is older than its notice, or changes what a notice fixes for good.");
         findings.note(
                 "The notice was corrected by %s. Reason: %s",
@@ -34,7 +34,7 @@ final class Notices {
         }
     }
 
-    private static boolean agree(JsonNode one, JsonNode other, String... fields) {
+    private static boolean haveEqualFields(JsonNode one, JsonNode other, String... fields) {
         return Stream.of(fields).allMatch(field -> one.path(field).equals(other.path(field)));
     }
 }

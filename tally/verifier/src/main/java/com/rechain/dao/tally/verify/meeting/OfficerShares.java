@@ -27,7 +27,7 @@ public final class OfficerShares {
     private final Members members;
     private final Set<UUID> onPaper;
     private final Set<UUID> online;
-    private final Set<UUID> removed;
+    private final Set<UUID> removedFromSheet;
     private Share paper = Share.NONE;
 
     public OfficerShares(MeetingVote vote, Statement statement, Findings findings) {
@@ -40,7 +40,7 @@ public final class OfficerShares {
         vote.ids(Kind.PAPER, "voters").forEach(online::remove);
         Set<UUID> rows = new HashSet<>(vote.ids(Kind.ATTENDED, "removedRows"));
         rows.removeAll(vote.voters());
-        removed = members.withGivers(rows);
+        removedFromSheet = members.withGivers(rows);
     }
 
     /** Adds the statement's rows for a vote that is checked without its meeting's archive. */
@@ -80,8 +80,8 @@ public final class OfficerShares {
         if (!paper.isNone()) {
             findings.caveat("Part of the count rests on the tellers' word.");
         }
-        if (!members.weigh(removed).isNone()) {
-            statement.addMembers("Removed from the tellers' sheet", members.weigh(removed));
+        if (!members.weigh(removedFromSheet).isNone()) {
+            statement.addMembers("Removed from the tellers' sheet", members.weigh(removedFromSheet));
             findings.caveat("Rows were removed from a sheet, so paper ballots were not counted.");
         }
     }
@@ -89,7 +89,7 @@ public final class OfficerShares {
     private void finish(Set<UUID> ofDesk, Set<UUID> ofExcludedHolders) {
         Share excluded = addExcluded(members.weigh(ofExcludedHolders));
         Set<UUID> others = new HashSet<>(ofDesk);
-        others.addAll(removed);
+        others.addAll(removedFromSheet);
         others.addAll(ofExcludedHolders);
         others.removeAll(onPaper);
         Share together = paper.plus(members.weigh(others)).plus(excluded);
@@ -97,7 +97,7 @@ public final class OfficerShares {
         Share largest =
                 Stream.of(
                                 paper,
-                                members.weigh(removed),
+                                members.weigh(removedFromSheet),
                                 members.weigh(ofDesk),
                                 excluded.plus(members.weigh(ofExcludedHolders)))
                         .max(Comparator.comparing(Share::weight))
@@ -111,7 +111,7 @@ public final class OfficerShares {
         if (vote.shown().rules().allowsPaper()
                 && vote.ids(Kind.PAPER, "voters").isEmpty()
                 && vote.ids(Kind.PAPER, "setAside").isEmpty()
-                && (!removed.isEmpty() || !statement.haveAllVoted() || hasRunOut())) {
+                && (!removedFromSheet.isEmpty() || !statement.haveAllVoted() || ranToScheduledEnd())) {
             statement.add(Remark.WAIVED);
         }
         if (vote.shown().rules().allowsPaper()
@@ -121,7 +121,7 @@ public final class OfficerShares {
     }
 
     /** Whether the vote ran to its scheduled end, as a postal vote does. */
-    private boolean hasRunOut() {
+    private boolean ranToScheduledEnd() {
         return !vote.shown().frame().endsAt().isBefore(vote.shown().frame().scheduledEndsAt());
     }
 
@@ -135,11 +135,11 @@ public final class OfficerShares {
         String label = "Excluded, with the proxies that they held";
         BigInteger logged =
                 new BigInteger(vote.records().field(Kind.ELECTORATE, "excludedWeight").asText("0"));
-        BigInteger heads =
+        BigInteger weightAtOneVoteEach =
                 BigInteger.TEN
                         .pow(vote.records().weightDecimals())
                         .multiply(BigInteger.valueOf(count));
-        Share excluded = new Share(vote.shown().rules().oneMemberOneVote() ? heads : logged, count);
+        Share excluded = new Share(vote.shown().rules().oneMemberOneVote() ? weightAtOneVoteEach : logged, count);
         if (excluded.isNone()
                 && vote.records().field(Kind.ELECTORATE, "excludedWeight").isMissingNode()) {
             statement.add(

@@ -41,7 +41,7 @@ record Officers(List<JsonNode> named) {
         return id != null && named.stream().anyMatch(one -> names(one, id.toString()));
     }
 
-    boolean isByPresentChair(JsonNode record) {
+    boolean isByCurrentChair(JsonNode record) {
         return !named.isEmpty() && isByChair(record, named.getFirst());
     }
 

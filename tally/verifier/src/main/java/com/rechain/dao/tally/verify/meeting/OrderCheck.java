@@ -68,7 +68,7 @@ final class OrderCheck {
     private final Map<UUID, Span> lastOfItem = new HashMap<>();
     private final Map<UUID, Span> lastDecided = new HashMap<>();
     private final Findings findings;
-    private boolean isInTurn = true;
+    private boolean areVotesSequential = true;
 
     private OrderCheck(Findings findings) {
         this.findings = findings;
@@ -84,12 +84,12 @@ final class OrderCheck {
         // First replay with each vote ending at once, to test the rules without log positions.
         Optional<Breach> breach = check.replay();
         if (breach.isPresent()) {
-            findings.add("%s", words(breach.get()));
+            findings.add("%s", describe(breach.get()));
             return;
         }
         check.steps.sort(Comparator.comparingLong(Step::position));
         if (check.replay().isEmpty()
-                && check.isInTurn
+                && check.areVotesSequential
                 && votes.values().stream().allMatch(vote -> vote.frozen() > noticed)) {
             return;
         }
@@ -130,14 +130,14 @@ final class OrderCheck {
         add(vote.ended(), order -> order.ended(voteId, vote.ending()));
         Span before = lastOfItem.put(itemId, vote);
         if (before != null) {
-            isInTurn &= vote.published() > before.ended();
+            areVotesSequential &= vote.published() > before.ended();
         }
         Span decided = lastDecided.get(itemId);
         if (decided != null) {
             // Officers record a paper vote's time only to the minute, so allow one minute more.
             Instant start =
                     vote.heldAt()
-                            .map(at -> at.plus(JournalCheck.CLOCK_ERROR))
+                            .map(at -> at.plus(JournalCheck.MAX_CLOCK_SKEW))
                             .orElse(vote.startsAt());
             findings.require(
                     !start.isBefore(decided.heldAt().orElse(decided.startsAt())),
@@ -158,7 +158,7 @@ final class OrderCheck {
         return steps.stream().flatMap(step -> step.take().apply(order).stream()).findFirst();
     }
 
-    private static String words(Breach breach) {
+    private static String describe(Breach breach) {
         return switch (breach) {
             case NOT_NOTICED -> "The meeting does not begin with its notice and its officers.";
             case FINISHED -> "The meeting has a step after its minutes.";

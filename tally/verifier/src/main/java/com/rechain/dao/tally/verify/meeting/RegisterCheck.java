@@ -23,20 +23,20 @@ final class RegisterCheck {
     /** Invitees get new ids in each vote, so their amounts are summed under this id. */
     private static final UUID INVITEES = new UUID(0, 0);
 
-    private final LastKnown heads = new LastKnown();
+    private final LastKnown headCounts = new LastKnown();
     private final LastKnown weights = new LastKnown();
 
-    private final List<MeetingVote> weighted = new ArrayList<>();
-    private @Nullable String hash;
+    private final List<MeetingVote> earlierWeightedVotes = new ArrayList<>();
+    private @Nullable String previousRegisterHash;
     private boolean hasHiddenWeights;
 
     void check(MeetingVote vote, Statements statements) {
         String logged = vote.records().field(Kind.ELECTORATE, "registerHash").textValue();
-        boolean isComparable = hash != null && logged != null;
-        boolean isSame = isComparable && Objects.equals(hash, logged);
+        boolean isComparable = previousRegisterHash != null && logged != null;
+        boolean isSame = isComparable && Objects.equals(previousRegisterHash, logged);
         boolean countsHeads = vote.shown().rules().oneMemberOneVote();
         boolean hidesWeight = !countsHeads && contradictsExcludedWeights(vote);
-        boolean hasOtherVoters = heads.update(vote, _ -> BigInteger.ONE, isSame);
+        boolean hasOtherVoters = headCounts.update(vote, _ -> BigInteger.ONE, isSame);
         boolean hasOtherWeights = !countsHeads && weights.update(vote, own -> own, isSame);
         if (hasOtherVoters || hasOtherWeights || hidesWeight || isComparable != isSame) {
             statements.add(vote.shown().id(), Remark.REGISTER);
@@ -45,13 +45,13 @@ final class RegisterCheck {
             statements.add(vote.shown().id(), Remark.UNLOGGED_REGISTER);
         }
         hasHiddenWeights = countsHeads || !vote.ids(Kind.ELECTORATE, "excluded").isEmpty();
-        hash = logged;
+        previousRegisterHash = logged;
     }
 
     /** Whether this vote and an earlier one disagree about the weight of excluded members. */
     private boolean contradictsExcludedWeights(MeetingVote vote) {
         boolean contradicts =
-                weighted.stream()
+                earlierWeightedVotes.stream()
                         .anyMatch(before ->
                                 compare(before, vote) > 0
                                         || compare(vote, before) > 0
@@ -59,9 +59,9 @@ final class RegisterCheck {
                                                 && Collections.disjoint(
                                                         excluded(vote), excluded(before))));
         if (contradicts) {
-            weighted.clear();
+            earlierWeightedVotes.clear();
         }
-        weighted.add(vote);
+        earlierWeightedVotes.add(vote);
         return contradicts;
     }
 

@@ -50,12 +50,12 @@ final class SecondRoundCheck {
 
     private static List<String> choices(ShownVote first, JsonNode standing) {
         List<String> all = first.frame().choices();
-        Stream<Integer> none =
+        Stream<Integer> noneOfTheOthers =
                 Stream.ofNullable(first.rules().provisions().defaultOption())
                         .map(option -> option.among(all.size()));
         return first.rules().system() == SystemName.BASIC
                 ? all
-                : Stream.concat(standing.valueStream().map(JsonNode::asInt), none)
+                : Stream.concat(standing.valueStream().map(JsonNode::asInt), noneOfTheOthers)
                         .map(option -> all.get(Math.clamp(option, 1, all.size()) - 1))
                         .toList();
     }
@@ -64,20 +64,20 @@ final class SecondRoundCheck {
     private static JsonNode rulesAfter(Rules first, JsonNode result) {
         ObjectNode json = first.toJson();
         if (first.method() instanceof Method.Electing election) {
-            int open = election.seats() - result.path("winners").size();
+            int openSeats = election.seats() - result.path("winners").size();
             json.withObjectProperty("method")
-                    .put("seats", Integer.toString(open))
+                    .put("seats", Integer.toString(openSeats))
                     .put(
                             "mostApprovals",
-                            Integer.toString(Math.min(open, election.mostApprovals())));
+                            Integer.toString(Math.min(openSeats, election.mostApprovals())));
         }
         if (result.path("election").has("secondRound")) {
             json.remove(List.of("approval", "minimumApproval"))
                     .withObjectProperty("method")
                     .remove("secondRound");
         }
-        if (json.get("defaultOption") instanceof ObjectNode none) {
-            none.remove("option");
+        if (json.get("defaultOption") instanceof ObjectNode noneOfTheOthers) {
+            noneOfTheOthers.remove("option");
         }
         return first.ties() == TieRule.RUNOFF ? json.put("ties", TieRule.STATUS_QUO.code()) : json;
     }

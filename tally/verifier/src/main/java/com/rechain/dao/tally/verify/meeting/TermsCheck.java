@@ -20,7 +20,7 @@ import java.util.UUID;
 record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
 
     /** How long a vote in a live meeting lasts if the chair does not close it. */
-    private static final Duration LONGEST = Duration.ofHours(2);
+    private static final Duration DEFAULT_VOTE_DURATION = Duration.ofHours(2);
 
     /** Prints the terms, for members to compare with the notice that they received. */
     void describe(UUID meetingId) {
@@ -45,7 +45,7 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
         findings.require(
                 vote.shown().frame().spaceId().equals(Fields.id(notice, "spaceId"))
                         && vote.start()
-                                .plus(JournalCheck.CLOCK_ERROR)
+                                .plus(JournalCheck.MAX_CLOCK_SKEW)
                                 .isAfter(Fields.instant(notice, "at"))
                         && rules.allowsPaper() == notice.path("paper").asText().equals("true")
                         && Objects.equals(proxyLimit, notice.path("proxyLimit").textValue()),
@@ -55,7 +55,7 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
             statements.add(vote.shown().id(), Remark.EARLY);
         }
         boolean isPostal = JournalCheck.isPostal(notice);
-        Instant due = isPostal ? Fields.instant(notice, "endsAt") : vote.start().plus(LONGEST);
+        Instant due = isPostal ? Fields.instant(notice, "endsAt") : vote.start().plus(DEFAULT_VOTE_DURATION);
         if (vote.heldAt().isEmpty() && vote.end().isAfter(due)) {
             statements.add(vote.shown().id(), Remark.EXTENDED);
         }
@@ -69,7 +69,7 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
             statements.add(vote.shown().id(), Remark.LATE);
         }
         // Ignores the scheduled end, because the operator controls that too.
-        if (vote.heldAt().isEmpty() && vote.end().isBefore(vote.start().plus(LONGEST))) {
+        if (vote.heldAt().isEmpty() && vote.end().isBefore(vote.start().plus(DEFAULT_VOTE_DURATION))) {
             statements
                     .of(vote.shown().id())
                     .filter(statement -> !statement.haveAllVoted())

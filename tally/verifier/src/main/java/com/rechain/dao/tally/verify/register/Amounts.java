@@ -21,10 +21,10 @@ final class Amounts {
     static List<BigDecimal> of(List<Csv.Row> rows, int column) throws RegisterException {
         List<BigDecimal> withPoint = new ArrayList<>();
         List<BigDecimal> withComma = new ArrayList<>();
-        Csv.Row doubtful = null;
+        Csv.Row firstAmbiguous = null;
         for (int at = 0; at < rows.size(); at++) {
             Csv.Row row = rows.get(at);
-            String text = western(row.cell(column));
+            String text = toAsciiDigits(row.cell(column));
             if (withPoint.size() == at) {
                 read(text).ifPresent(withPoint::add);
             }
@@ -37,16 +37,16 @@ final class Amounts {
                         "Line %d: '%s' is no weight, or has another decimal mark than the lines before. Write a number such as 12 or 12.5, or 0 for a person without a vote."
                                 .formatted(row.line(), row.cell(column)));
             }
-            if (doubtful == null
+            if (firstAmbiguous == null
                     && withPoint.size() == withComma.size()
                     && !withPoint.get(at).equals(withComma.get(at))) {
-                doubtful = row;
+                firstAmbiguous = row;
             }
         }
-        if (doubtful != null && withPoint.size() == withComma.size()) {
+        if (firstAmbiguous != null && withPoint.size() == withComma.size()) {
             throw new RegisterException(
                     "Line %d: '%s' can be a number with decimals or with thousands. Save the weights without separators of thousands, or with four decimals."
-                            .formatted(doubtful.line(), doubtful.cell(column)));
+                            .formatted(firstAmbiguous.line(), firstAmbiguous.cell(column)));
         }
         return withPoint.size() == rows.size() ? withPoint : withComma;
     }
@@ -63,7 +63,7 @@ final class Amounts {
                 : Optional.empty();
     }
 
-    private static String western(String text) {
+    private static String toAsciiDigits(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC)
                 .chars()
                 .mapToObj(c -> Character.toString(c >= 0x660 && c <= 0x669 ? c - 0x660 + '0' : c))

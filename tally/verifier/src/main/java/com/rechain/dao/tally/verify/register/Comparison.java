@@ -76,12 +76,12 @@ final class Comparison {
                         .filter(voter ->
                                 voters.contains(voter) && (!mustAgree || agree(person, voter)))
                         .findFirst()
-                        .ifPresent(voter -> take(person, voter));
+                        .ifPresent(voter -> recordMatch(person, voter));
             }
         }
     }
 
-    private void take(Person person, Voter voter) {
+    private void recordMatch(Person person, Voter voter) {
         listed.remove(person);
         voters.remove(voter);
         if (!agree(person, voter)) {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /** Reads a CSV list of people: the user's member list, or the platform's list of names. */
 final class PeopleFile {
     private static final int MAX_BYTES = 256 << 20;
-    private static final int HEADER_WITHIN = 20;
+    private static final int HEADER_WITHIN_ROWS = 20;
     private static final Pattern ID =
             Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|0x[0-9a-f]{40}");
     private static final Set<String> TOTALS =
@@ -54,7 +54,7 @@ final class PeopleFile {
         Header header = null;
         char separator = ',';
         for (char tried : Csv.SEPARATORS.toCharArray()) {
-            for (Csv.Row row : Csv.rows(text, tried, HEADER_WITHIN)) {
+            for (Csv.Row row : Csv.rows(text, tried, HEADER_WITHIN_ROWS)) {
                 if (new Header(row).score() > (header == null ? 0 : header.score())) {
                     header = new Header(row);
                     separator = tried;

@@ -33,7 +33,7 @@ record CountRows(JsonNode result, Rules rules, int decimals) {
             addBar(rows, "Minimum in favour", "minimumApproval");
             addBar(rows, "Veto", "veto");
         }
-        if (Margin.isAsked(result.path("quorum"))) {
+        if (Margin.isRealThreshold(result.path("quorum"))) {
             addBar(rows, quorum(rules.quorum().base()), "quorum");
         } else {
             rows.put("Quorum", "None is needed.");

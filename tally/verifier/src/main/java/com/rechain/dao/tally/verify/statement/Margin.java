@@ -44,7 +44,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         if (result.has("sealed") && quorum.path("holds").asBoolean()) {
             return UNKNOWN;
         }
-        BigInteger ofQuorum = isAsked(quorum) ? distance(quorum) : null;
+        BigInteger ofQuorum = isRealThreshold(quorum) ? distance(quorum) : null;
         if (ofQuorum != null && !countsHeads(quorum)) {
             weights.add(ofQuorum);
         }
@@ -79,22 +79,22 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
     }
 
     /** False for a threshold that every vote reaches. */
-    static boolean isAsked(JsonNode bar) {
+    static boolean isRealThreshold(JsonNode bar) {
         return !bar.path("comparison").asText().equals("GE")
                 || !bar.path("right").asText().equals("0");
     }
 
     private static Optional<List<BigInteger>> ofCount(JsonNode result, Rules rules) {
-        DefaultOption none = rules.provisions().defaultOption();
+        DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
         if (result.has("sealed")
                 || rules.provisions().survey()
-                || (none != null && (none.quorum() != null || !none.majorities().isEmpty()))) {
+                || (noneOfTheOthers != null && (noneOfTheOthers.quorum() != null || !noneOfTheOthers.majorities().isEmpty()))) {
             return Optional.empty();
         }
         return switch (rules.system()) {
             case BASIC -> Optional.of(ofMotion(result));
             case OPTIMISTIC -> Optional.of(List.of());
-            case SINGLE_CHOICE, APPROVAL -> Optional.of(ofOptions(result, none));
+            case SINGLE_CHOICE, APPROVAL -> Optional.of(ofOptions(result, noneOfTheOthers));
             case WEIGHTED, QUADRATIC, SCORE, BORDA, RANKED_CHOICE, STV, COPELAND, SCHULZE, BUDGET ->
                     Optional.empty();
         };
@@ -112,7 +112,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         return distances;
     }
 
-    private static List<BigInteger> ofOptions(JsonNode result, @Nullable DefaultOption none) {
+    private static List<BigInteger> ofOptions(JsonNode result, @Nullable DefaultOption noneOfTheOthers) {
         Map<Integer, BigInteger> scores = new HashMap<>();
         result.path("scores")
                 .forEach(
@@ -136,7 +136,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         }
         distances.addAll(gaps(scores, winners));
         distances.addAll(gaps(scores, standing));
-        distances.addAll(gaps(scores, none == null ? Set.of() : Set.of(none.among(options))));
+        distances.addAll(gaps(scores, noneOfTheOthers == null ? Set.of() : Set.of(noneOfTheOthers.among(options))));
         return distances;
     }
 
@@ -171,7 +171,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
     }
 
     private static Stream<JsonNode> bars(JsonNode result, String... names) {
-        return Stream.of(names).filter(result::has).map(result::get).filter(Margin::isAsked);
+        return Stream.of(names).filter(result::has).map(result::get).filter(Margin::isRealThreshold);
     }
 
     private static Set<Integer> numbers(JsonNode array) {

@@ -130,7 +130,7 @@ public final class Statement {
         remarks.forEach(remark -> findings.note("  %s", remark.sentence));
     }
 
-    long onPlatform() {
+    long platformBallots() {
         return onPlatform;
     }
 

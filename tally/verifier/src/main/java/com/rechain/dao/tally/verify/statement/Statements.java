@@ -72,7 +72,7 @@ public final class Statements {
 
     public List<String> summary() {
         List<String> sentences = new ArrayList<>();
-        long ballots = votes.values().stream().mapToLong(Statement::onPlatform).sum();
+        long ballots = votes.values().stream().mapToLong(Statement::platformBallots).sum();
         if (ballots > 0) {
             sentences.add(
                     "Members have no keys, so %s on the platform's word."

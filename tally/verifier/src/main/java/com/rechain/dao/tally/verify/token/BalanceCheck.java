@@ -36,9 +36,9 @@ final class BalanceCheck {
     private final Erc20 token;
     private final Backoff backoff;
     private final Findings findings;
-    private final Set<Address> asked = new HashSet<>();
+    private final Set<Address> queriedAddresses = new HashSet<>();
 
-    /** The sum of the balances of {@link #asked}. */
+    /** The sum of the balances of {@link #queriedAddresses}. */
     private BigInteger found = BigInteger.ZERO;
 
     /** The sum of the balances of the holders who have a vote. */
@@ -128,7 +128,7 @@ final class BalanceCheck {
             long from = next;
             HolderScanner.Step step = backoff.call(() -> scanner.next(from, last));
             step.addresses().stream()
-                    .filter(address -> !asked.contains(address))
+                    .filter(address -> !queriedAddresses.contains(address))
                     .forEach(addresses::add);
             next = step.lastBlock() + 1;
             if (steps % 100 == 0) {
@@ -162,7 +162,7 @@ final class BalanceCheck {
     private void compare(Holder claim, Holding actual) {
         Address address = claim.address();
         BigInteger weight = rule.listedWeight(address.hex(), actual.balance());
-        if (asked.add(address)) {
+        if (queriedAddresses.add(address)) {
             found = found.add(actual.balance());
             if (rule.excludes(address.hex())) {
                 excluded = excluded.add(actual.balance());

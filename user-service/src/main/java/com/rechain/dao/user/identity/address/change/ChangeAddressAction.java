@@ -35,7 +35,7 @@ public class ChangeAddressAction implements LinkAction {
     private final Mails mails;
     private final AccountPlaceholders words;
     private final SecurityLog log;
-    private final ProvedAddresses proved;
+    private final ProvedAddresses provedAddresses;
 
     ChangeAddressAction(
             AddressLinks addressLinks,
@@ -44,8 +44,8 @@ public class ChangeAddressAction implements LinkAction {
             Mails mails,
             AccountPlaceholders words,
             SecurityLog log,
-            ProvedAddresses proved) {
-        this.proved = proved;
+            ProvedAddresses provedAddresses) {
+        this.provedAddresses = provedAddresses;
         this.addressLinks = addressLinks;
         this.addresses = addresses;
         this.links = links;
@@ -70,7 +70,7 @@ public class ChangeAddressAction implements LinkAction {
         if (outcome instanceof Done) {
             UUID id = Objects.requireNonNull(link.accountId());
             log.addressChanged(id);
-            proved.takeOverMemberships(id);
+            provedAddresses.takeOverMemberships(id);
         }
         return outcome;
     }
@@ -78,7 +78,7 @@ public class ChangeAddressAction implements LinkAction {
     private void change(AccountView before, EmailAddress address) {
         // These links were sent to the old address, or would bring it back.
         links.revoke(before.id(), Set.of(LinkKind.CONFIRM_ADDRESS, LinkKind.RESET_PASSWORD));
-        links.endAccess(before.id());
+        links.revokeSignInAndBallotLinks(before.id());
         addresses.assign(before.id(), address);
         if (!before.email().equals(address.text())) {
             notifyBothAddresses(before, address);
@@ -86,8 +86,8 @@ public class ChangeAddressAction implements LinkAction {
     }
 
     private void notifyBothAddresses(AccountView before, EmailAddress address) {
-        Map<String, String> about = AccountPlaceholders.of(before);
-        mails.request(MailNotice.ADDRESS_CHANGED, address.text(), before.id(), about);
+        Map<String, String> placeholders = AccountPlaceholders.of(before);
+        mails.request(MailNotice.ADDRESS_CHANGED, address.text(), before.id(), placeholders);
         if (before.emailVerifiedAt() != null) {
             links.create(
                     LinkKind.UNDO_ADDRESS_CHANGE,
@@ -95,10 +95,10 @@ public class ChangeAddressAction implements LinkAction {
                     before.email(),
                     null,
                     UNDO_WITHIN,
-                    about);
+                    placeholders);
         } else if (AddressOwnership.isMailbox(before.email())) {
             // No undo link: the unconfirmed old address may belong to another person.
-            mails.request(MailNotice.ADDRESS_CHANGED, before.email(), before.id(), about);
+            mails.request(MailNotice.ADDRESS_CHANGED, before.email(), before.id(), placeholders);
         }
     }
 }

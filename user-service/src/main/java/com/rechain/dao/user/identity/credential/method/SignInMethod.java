@@ -9,5 +9,5 @@ public interface SignInMethod {
      * The ids of the account's credentials of this kind, read from the primary. Omits credentials
      * that the current configuration makes unusable.
      */
-    List<UUID> usable(UUID accountId);
+    List<UUID> usableCredentialIds(UUID accountId);
 }

@@ -26,7 +26,7 @@ public class SignInMethods {
     @Transactional(TxType.MANDATORY)
     public boolean canSignInWithout(UUID accountId, Collection<UUID> removed) {
         return methods.stream()
-                .flatMap(method -> method.usable(accountId).stream())
+                .flatMap(method -> method.usableCredentialIds(accountId).stream())
                 .anyMatch(id -> !removed.contains(id));
     }
 }

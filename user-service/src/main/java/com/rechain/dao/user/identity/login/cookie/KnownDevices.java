@@ -34,13 +34,13 @@ public class KnownDevices {
     private static final String COOKIE = "dao_device";
     private static final String PATH = "/api/v1/auth/login";
     private static final String PURPOSE = "known devices ";
-    private static final int MARK_LENGTH = 16;
+    private static final int MARK_BYTES = 16;
     // Above this many accounts on a device, the least recently used mark is dropped.
     private static final int MAX_MARKS = 8;
     // Browsers keep no cookie for longer than 400 days.
     private static final Duration COOKIE_MAX_AGE = Duration.ofDays(400);
     // Accounts younger than this get no new-device mail.
-    private static final Duration NEW_ACCOUNT = Duration.ofHours(1);
+    private static final Duration NEW_ACCOUNT_AGE = Duration.ofHours(1);
 
     private final HmacSha256 marks;
     private final Mails mails;
@@ -72,8 +72,8 @@ public class KnownDevices {
         List<String> known = parse(cookie.read(headers));
         String mark = mark(account.id());
         Instant now = clock.instant();
-        boolean isNew = now.isBefore(account.createdAt().plus(NEW_ACCOUNT));
-        if (!known.contains(mark) && !isNew && account.noticeAddress().isPresent()) {
+        boolean isNewAccount = now.isBefore(account.createdAt().plus(NEW_ACCOUNT_AGE));
+        if (!known.contains(mark) && !isNewAccount && account.noticeAddress().isPresent()) {
             QuarkusTransaction.requiringNew().run(() -> sendNotice(account, client, now));
         }
         return cookie.set(
@@ -105,7 +105,7 @@ public class KnownDevices {
     }
 
     private String mark(UUID accountId) {
-        byte[] mark = Arrays.copyOf(marks.of(Ids.toBytes(accountId)), MARK_LENGTH);
+        byte[] mark = Arrays.copyOf(marks.of(Ids.toBytes(accountId)), MARK_BYTES);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(mark);
     }
 }

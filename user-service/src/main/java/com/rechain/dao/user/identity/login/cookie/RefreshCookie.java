@@ -34,7 +34,7 @@ public class RefreshCookie {
     }
 
     /** A cookie that makes the browser delete the token. */
-    NewCookie none() {
+    NewCookie deletionCookie() {
         return cookie.set("", Duration.ZERO);
     }
 }

@@ -113,7 +113,7 @@ public class SessionTokenResource {
         }
         me.ifPresent(c -> sessions.end(c.userId(), c.sessionId(), EndReason.SIGNED_OUT));
         cookie.read(headers).ifPresent(secret -> sessions.end(secret, EndReason.SIGNED_OUT));
-        return Response.noContent().cookie(cookie.none()).build();
+        return Response.noContent().cookie(cookie.deletionCookie()).build();
     }
 
     @POST
@@ -127,7 +127,7 @@ public class SessionTokenResource {
     @APIResponse(responseCode = "204", description = "Signed out")
     public Response logoutEverywhere() {
         sessions.endAll(caller.require().userId(), null, EndReason.REVOKED_BY_HOLDER);
-        return Response.noContent().cookie(cookie.none()).build();
+        return Response.noContent().cookie(cookie.deletionCookie()).build();
     }
 
     private Response refused() {
@@ -135,7 +135,7 @@ public class SessionTokenResource {
                 ProblemResponses.of(
                         UserProblem.INVALID_REFRESH_TOKEN.with(
                                 "Your session has ended. Sign in again."));
-        return Response.fromResponse(problem).cookie(cookie.none()).build();
+        return Response.fromResponse(problem).cookie(cookie.deletionCookie()).build();
     }
 
     private static Response fromAnotherSite() {

@@ -86,12 +86,12 @@ public class MailSignInResource {
         if (!config.byMail()) {
             return switchedOff();
         }
-        EmailAddress who = EmailAddress.parse(request.email()).orElseThrow();
-        Optional<Duration> delay = throttle.countMail(who, Client.of(http));
+        EmailAddress email = EmailAddress.parse(request.email()).orElseThrow();
+        Optional<Duration> delay = throttle.countMail(email, Client.of(http));
         if (delay.isPresent()) {
             return MailThrottle.refused(delay.get());
         }
-        links.send(who);
+        links.send(email);
         return Response.accepted().build();
     }
 
@@ -114,8 +114,8 @@ public class MailSignInResource {
             return switchedOff();
         }
         Client client = Client.of(http);
-        EmailAddress who = EmailAddress.parse(request.email()).orElseThrow();
-        return response(signIns.byCode(who, request.digits(), client), client, headers);
+        EmailAddress email = EmailAddress.parse(request.email()).orElseThrow();
+        return response(signIns.byCode(email, request.digits(), client), client, headers);
     }
 
     @POST

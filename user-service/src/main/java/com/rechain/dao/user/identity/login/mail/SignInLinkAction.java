@@ -106,12 +106,12 @@ class SignInLinkAction implements SignInAction {
     @Transactional
     public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
         UUID id = Objects.requireNonNull(link.accountId());
-        boolean isOwn =
+        boolean accountHasAddress =
                 accounts.lockExclusivelyIfActive(id)
                         && accounts.find(id)
                                 .filter(account -> account.email().equals(link.address()))
                                 .isPresent();
-        if (!isOwn || !links.use(link)) {
+        if (!accountHasAddress || !links.use(link)) {
             return new Proof.Spent<>();
         }
         // Revoke the other sign-in links, in case the user requested several mails.

@@ -81,8 +81,8 @@ public class PasswordChangeService {
         }
         return switch (confirmation.check(
                 caller, account.get(), request.currentPassword(), client)) {
-            case PasswordVerdict.Right(PasswordHash present) ->
-                    change(caller, present, hasher.hash(request.newPassword()));
+            case PasswordVerdict.Right(PasswordHash currentHash) ->
+                    change(caller, currentHash, hasher.hash(request.newPassword()));
             case PasswordVerdict.Wrong() -> {
                 log.passwordChangeRefused(caller.userId());
                 yield new WrongPassword();
@@ -91,9 +91,9 @@ public class PasswordChangeService {
         };
     }
 
-    private PasswordChangeOutcome change(Caller caller, PasswordHash present, PasswordHash next) {
+    private PasswordChangeOutcome change(Caller caller, PasswordHash currentHash, PasswordHash newHash) {
         boolean changed =
-                QuarkusTransaction.requiringNew().call(() -> replace(caller, present, next));
+                QuarkusTransaction.requiringNew().call(() -> replace(caller, currentHash, newHash));
         if (!changed) {
             return new WrongPassword();
         }
@@ -101,8 +101,8 @@ public class PasswordChangeService {
         return new Changed();
     }
 
-    private boolean replace(Caller caller, PasswordHash present, PasswordHash next) {
-        boolean replaced = credentials.replace(caller.userId(), present, next);
+    private boolean replace(Caller caller, PasswordHash currentHash, PasswordHash newHash) {
+        boolean replaced = credentials.replace(caller.userId(), currentHash, newHash);
         if (replaced) {
             sessions.endAll(caller.userId(), caller.sessionId(), EndReason.PASSWORD_CHANGED);
             // Revoke these links: an attacker with the old password may have requested them.

@@ -67,11 +67,11 @@ public class PasswordConfirmation {
     public PasswordVerdict check(
             Caller caller, AccountView account, String password, Client client) {
         WalletAccounts.refuseWalletCaller(caller);
-        Optional<EmailAddress> who = EmailAddress.parse(account.email());
-        if (who.isEmpty()) {
+        Optional<EmailAddress> email = EmailAddress.parse(account.email());
+        if (email.isEmpty()) {
             return new Wrong();
         }
-        Attempt attempt = throttle.attempt(who.get(), client);
+        Attempt attempt = throttle.attempt(email.get(), client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
             return new Throttled(delay.get());

@@ -38,8 +38,8 @@ public class CostlyRequestThrottle {
      * per wallet, so an attacker cannot lock a wallet out.
      */
     public Optional<Duration> countContractSignIn(Client client) {
-        String from = Sha256.hex(Networks.of(client.address()));
-        return countRequest(new AttemptLimit("contract-client:" + from, config.perClient()));
+        String clientHash = Sha256.hex(Networks.of(client.address()));
+        return countRequest(new AttemptLimit("contract-client:" + clientHash, config.perClient()));
     }
 
     private Optional<Duration> countRequest(AttemptLimit limit) {

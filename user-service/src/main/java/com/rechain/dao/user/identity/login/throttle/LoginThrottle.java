@@ -55,14 +55,14 @@ public class LoginThrottle {
 
     /** A counted attempt, which can be rolled back. */
     public static final class Attempt {
-        private final long number;
+        private final long attemptId;
         private final Limits limits;
         private final CountedIn countedIn;
         private final List<AttemptCount> counts;
 
         private Attempt(
-                long number, Limits limits, CountedIn countedIn, List<AttemptCount> counts) {
-            this.number = number;
+                long attemptId, Limits limits, CountedIn countedIn, List<AttemptCount> counts) {
+            this.attemptId = attemptId;
             this.limits = limits;
             this.countedIn = countedIn;
             this.counts = counts;
@@ -85,7 +85,7 @@ public class LoginThrottle {
         private Stream<AttemptDelete> deletes(List<String> keys) {
             return countedIn == CountedIn.PROCESS
                     ? Stream.empty()
-                    : keys.stream().map(key -> AttemptDelete.one(key, number));
+                    : keys.stream().map(key -> AttemptDelete.one(key, attemptId));
         }
     }
 
@@ -154,8 +154,8 @@ public class LoginThrottle {
     }
 
     /** Clears an account's failures after a password reset. The client's own count is kept. */
-    public void clearFailures(EmailAddress who, Client client) {
-        Limits limits = limits(who, client);
+    public void clearFailures(EmailAddress email, Client client) {
+        Limits limits = limits(email, client);
         List<String> keys = List.of(limits.pair().key(), limits.account().key());
         shared.delete(keys.stream().map(AttemptDelete::all).toList());
         keys.forEach(local::delete);
@@ -179,11 +179,11 @@ public class LoginThrottle {
 
     private Limits limits(EmailAddress email, Client client) {
         String account = hash(email.mailbox());
-        String from = hash(Networks.of(client.address()));
+        String clientHash = hash(Networks.of(client.address()));
         return new Limits(
-                new AttemptLimit("pair:" + account + ":" + from, config.perAccountAndClient()),
+                new AttemptLimit("pair:" + account + ":" + clientHash, config.perAccountAndClient()),
                 new AttemptLimit("account:" + account, config.perAccount()),
-                new AttemptLimit("client:" + from, config.perClient()));
+                new AttemptLimit("client:" + clientHash, config.perClient()));
     }
 
     /** Hashes key parts, to keep email and IP addresses out of Redis. */

@@ -38,15 +38,15 @@ public class MailThrottle {
      */
     public Optional<Duration> countMail(EmailAddress to, Client client) {
         String address = hash(to.mailbox());
-        String from = hash(Networks.of(client.address()));
+        String clientHash = hash(Networks.of(client.address()));
         return count(
                 List.of(
                         new AttemptLimit(
-                                "mail-pair:" + address + ":" + from,
+                                "mail-pair:" + address + ":" + clientHash,
                                 config.mailsPerAddressAndClient()),
                         mailsTo(address),
                         new AttemptLimit(
-                                "mail-client:" + from,
+                                "mail-client:" + clientHash,
                                 Math.max(config.mailsPerClient(), config.perClient()))));
     }
 
@@ -68,8 +68,8 @@ public class MailThrottle {
     }
 
     private Optional<Duration> count(List<AttemptLimit> limits) {
-        long number = ThreadLocalRandom.current().nextLong();
-        Optional<List<AttemptCount>> inRedis = shared.add(number, limits, config.window());
+        long attemptId = ThreadLocalRandom.current().nextLong();
+        Optional<List<AttemptCount>> inRedis = shared.add(attemptId, limits, config.window());
         List<AttemptCount> counts =
                 inRedis.orElseGet(() ->
                         limits.stream()
@@ -81,14 +81,14 @@ public class MailThrottle {
                         .mapToObj(i -> counts.get(i).left())
                         .max(Comparator.naturalOrder());
         if (delay.isPresent()) {
-            takeBack(number, limits, inRedis.isEmpty());
+            takeBack(attemptId, limits, inRedis.isEmpty());
         }
         return delay;
     }
 
-    private void takeBack(long number, List<AttemptLimit> limits, boolean inProcess) {
+    private void takeBack(long attemptId, List<AttemptLimit> limits, boolean inProcess) {
         List<String> keys = limits.stream().map(AttemptLimit::key).toList();
-        shared.delete(keys.stream().map(key -> AttemptDelete.one(key, number)).toList());
+        shared.delete(keys.stream().map(key -> AttemptDelete.one(key, attemptId)).toList());
         if (inProcess) {
             keys.forEach(local::takeBack);
         }

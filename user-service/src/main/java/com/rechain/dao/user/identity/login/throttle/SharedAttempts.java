@@ -36,7 +36,7 @@ class SharedAttempts {
 
     // The first attempt starts the window. The set stops growing at the limit, because all further
     // attempts are refused anyway.
-    private static final String ADD =
+    private static final String ADD_SCRIPT =
             """
             local before = redis.call('SCARD', KEYS[1])
             if before < tonumber(ARGV[2]) then redis.call('SADD', KEYS[1], ARGV[1]) end
@@ -47,7 +47,7 @@ class SharedAttempts {
     private final Redis redis;
     private final Duration timeout;
     private final UnconfirmedDeletes unconfirmed;
-    private final AtomicLong pausedUntil = new AtomicLong(System.nanoTime());
+    private final AtomicLong pausedUntilNanos = new AtomicLong(System.nanoTime());
 
     SharedAttempts(Redis redis, LoginConfig config) {
         this.redis = redis;
@@ -100,7 +100,7 @@ class SharedAttempts {
 
     private static Request addRequest(long attempt, AttemptLimit limit, Duration window) {
         return Request.cmd(Command.EVAL)
-                .arg(ADD)
+                .arg(ADD_SCRIPT)
                 .arg(1)
                 .arg(PREFIX + limit.key())
                 .arg(attempt)
@@ -123,7 +123,7 @@ class SharedAttempts {
 
     /** Whether Redis is being skipped after a recent failure. */
     boolean isPaused() {
-        return System.nanoTime() - pausedUntil.get() < 0;
+        return System.nanoTime() - pausedUntilNanos.get() < 0;
     }
 
     /** The response to each of {@code requests}; empty where Redis gave none. */
@@ -148,7 +148,7 @@ class SharedAttempts {
             Thread.currentThread().interrupt();
         }
         if (responses.contains(Optional.<Response>empty())) {
-            pausedUntil.set(System.nanoTime() + PAUSE_NANOS);
+            pausedUntilNanos.set(System.nanoTime() + PAUSE_NANOS);
         }
         return responses;
     }

@@ -30,26 +30,26 @@ final class UnconfirmedDeletes {
     }
 
     void add(AttemptDelete delete) {
-        Duration life = delete.attempt().isPresent() ? window : RETRY_ALL_FOR;
-        putBack(delete, ticker.read() + life.toNanos());
+        Duration retryFor = delete.attempt().isPresent() ? window : RETRY_ALL_FOR;
+        putBack(delete, ticker.read() + retryFor.toNanos());
     }
 
     /** Removes and returns the deletions to retry, each with the time at which retrying ends. */
     Map<AttemptDelete, Long> takeAll() {
         Map<AttemptDelete, Long> taken = new HashMap<>();
         for (AttemptDelete delete : untilNanos.keySet()) {
-            Long end = untilNanos.remove(delete);
-            if (end != null && end - ticker.read() > 0) {
-                taken.put(delete, end);
+            Long deadlineNanos = untilNanos.remove(delete);
+            if (deadlineNanos != null && deadlineNanos - ticker.read() > 0) {
+                taken.put(delete, deadlineNanos);
             }
         }
         return taken;
     }
 
     /** Requeues a deletion whose retry has failed. */
-    void putBack(AttemptDelete delete, long end) {
+    void putBack(AttemptDelete delete, long deadlineNanos) {
         if (untilNanos.size() < MAX_DELETES) {
-            untilNanos.put(delete, end);
+            untilNanos.put(delete, deadlineNanos);
         }
     }
 

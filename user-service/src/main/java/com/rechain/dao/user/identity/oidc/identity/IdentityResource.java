@@ -100,7 +100,7 @@ public class IdentityResource {
             case Linked(IdentityView identity) ->
                     Created.at("/api/v1/users/me/identities/" + identity.id())
                             .entity(identity)
-                            .cookie(cookie.none())
+                            .cookie(cookie.deletionCookie())
                             .build();
             case WrongPassword() ->
                     ProblemResponses.of(

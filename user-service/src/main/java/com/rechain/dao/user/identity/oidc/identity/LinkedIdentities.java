@@ -84,7 +84,7 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
     }
 
     @Override
-    public List<UUID> usable(UUID accountId) {
+    public List<UUID> usableCredentialIds(UUID accountId) {
         return rows.list(accountId).stream()
                 .filter(identity -> isConfigured(identity.issuer()))
                 .map(IdentityView::id)

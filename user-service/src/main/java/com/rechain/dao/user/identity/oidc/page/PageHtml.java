@@ -48,16 +48,16 @@ public final class PageHtml {
     /**
      * A page with one button.
      *
-     * @param kind the key prefix of its texts
+     * @param keyPrefix the key prefix of its texts
      * @param provider the name that replaces {@code {provider}} in the text
      */
-    public String form(String kind, String provider) {
-        String[] around = texts.get(kind + ".text").split("\\{provider}", 2);
-        return page(texts.get(kind + ".title"), around[0])
+    public String form(String keyPrefix, String provider) {
+        String[] around = texts.get(keyPrefix + ".text").split("\\{provider}", 2);
+        return page(texts.get(keyPrefix + ".title"), around[0])
                 .data("form", true)
                 .data("provider", provider)
                 .data("rest", around[1])
-                .data("button", texts.get(kind + ".button"))
+                .data("button", texts.get(keyPrefix + ".button"))
                 .render();
     }
 

@@ -26,8 +26,8 @@ class SignInAttempts {
     static final Duration VALID_FOR = Duration.ofMinutes(10);
 
     private static final String PURPOSE = "sign-in attempts ";
-    private static final int RANDOM_LENGTH = 32;
-    private static final int TICKET_LENGTH = RANDOM_LENGTH + Long.BYTES;
+    private static final int RANDOM_BYTES = 32;
+    private static final int TICKET_BYTES = RANDOM_BYTES + Long.BYTES;
     private static final Pattern TICKET = Pattern.compile("[A-Za-z0-9_-]{54}");
 
     private final HmacSha256 hmac;
@@ -40,10 +40,10 @@ class SignInAttempts {
     }
 
     SignInAttempt begin() {
-        byte[] bytes = new byte[RANDOM_LENGTH];
+        byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
-        long end = clock.instant().plus(VALID_FOR).getEpochSecond();
-        return of(ByteBuffer.allocate(TICKET_LENGTH).put(bytes).putLong(end).array());
+        long expiresAtSeconds = clock.instant().plus(VALID_FOR).getEpochSecond();
+        return of(ByteBuffer.allocate(TICKET_BYTES).put(bytes).putLong(expiresAtSeconds).array());
     }
 
     /** The attempt with this ticket, if {@code state} belongs to it and it has not expired. */
@@ -64,13 +64,13 @@ class SignInAttempts {
     private SignInAttempt of(byte[] ticket) {
         return new SignInAttempt(
                 text(ticket),
-                value("state", ticket),
-                value("nonce", ticket),
-                value("verifier", ticket),
-                Instant.ofEpochSecond(ByteBuffer.wrap(ticket).getLong(RANDOM_LENGTH)));
+                deriveFromTicket("state", ticket),
+                deriveFromTicket("nonce", ticket),
+                deriveFromTicket("verifier", ticket),
+                Instant.ofEpochSecond(ByteBuffer.wrap(ticket).getLong(RANDOM_BYTES)));
     }
 
-    private String value(String name, byte[] ticket) {
+    private String deriveFromTicket(String name, byte[] ticket) {
         byte[] purpose = name.getBytes(StandardCharsets.US_ASCII);
         return text(
                 hmac.of(

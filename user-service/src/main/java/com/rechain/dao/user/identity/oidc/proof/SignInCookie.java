@@ -31,7 +31,7 @@ public class SignInCookie {
     }
 
     /** A cookie that makes the browser delete its ticket. */
-    public NewCookie none() {
+    public NewCookie deletionCookie() {
         return cookie.set("", Duration.ZERO);
     }
 }

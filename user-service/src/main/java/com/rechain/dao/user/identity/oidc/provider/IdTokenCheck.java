@@ -79,12 +79,12 @@ record IdTokenCheck(ProviderSettings settings, List<JsonWebKey> keys, String non
         if (!nonce.equals(claims.getStringClaimValue("nonce"))) {
             return "The nonce is not that of this attempt.";
         }
-        String party = claims.getStringClaimValue("azp");
-        boolean ours =
-                party == null
+        String authorizedParty = claims.getStringClaimValue("azp");
+        boolean isForThisClient =
+                authorizedParty == null
                         ? claims.getAudience().size() == 1
-                        : party.equals(settings.clientId());
-        if (!ours) {
+                        : authorizedParty.equals(settings.clientId());
+        if (!isForThisClient) {
             return "The token was issued to another client.";
         }
         return SUBJECT.matcher(claims.getSubject()).matches()

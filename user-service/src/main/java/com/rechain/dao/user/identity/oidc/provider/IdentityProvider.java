@@ -105,9 +105,9 @@ public class IdentityProvider {
         }
         try {
             JwtClaims claims = verifyIdToken(provider, tokens.get(), attempt, budget);
-            Map<String, Object> all = userInfo(metadata, tokens.get(), claims, budget);
-            all.putAll(claims.getClaimsMap());
-            return new Proved(ProviderClaims.of(provider.issuer(), claims.getSubject(), all));
+            Map<String, Object> mergedClaims = userInfo(metadata, tokens.get(), claims, budget);
+            mergedClaims.putAll(claims.getClaimsMap());
+            return new Proved(ProviderClaims.of(provider.issuer(), claims.getSubject(), mergedClaims));
         } catch (InvalidJwtException e) {
             return new Refused("the ID token is not valid: " + e.getErrorDetails());
         } catch (JoseException | MalformedClaimException _) {
@@ -138,11 +138,11 @@ public class IdentityProvider {
                 http.send(
                         HttpRequest.newBuilder(address).header("Authorization", "Bearer " + token),
                         budget);
-        Map<String, Object> more =
+        Map<String, Object> userInfoClaims =
                 reply.status() == 200
                         ? JSON.readValue(reply.body(), new TypeReference<>() {})
                         : Map.of();
         // Claims about another person must not be mixed in (section 5.3.2).
-        return claims.getSubject().equals(more.get("sub")) ? new HashMap<>(more) : new HashMap<>();
+        return claims.getSubject().equals(userInfoClaims.get("sub")) ? new HashMap<>(userInfoClaims) : new HashMap<>();
     }
 }

@@ -21,7 +21,7 @@ class ProviderDirectory {
 
     private final ProviderHttp http;
     private final Clock clock;
-    private volatile @Nullable Entry last;
+    private volatile @Nullable Entry cached;
 
     ProviderDirectory(ProviderHttp http, Clock clock) {
         this.http = http;
@@ -52,7 +52,7 @@ class ProviderDirectory {
     }
 
     private Entry current(String issuer, TimeBudget budget) throws IOException {
-        Entry known = last;
+        Entry known = cached;
         return known != null && clock.instant().isBefore(known.loadedAt().plus(CACHED_FOR))
                 ? known
                 : load(issuer, budget);
@@ -66,7 +66,7 @@ class ProviderDirectory {
             List<JsonWebKey> keys =
                     new JsonWebKeySet(get(metadata.keys(), budget).body()).getJsonWebKeys();
             Entry loaded = new Entry(metadata, List.copyOf(keys), clock.instant());
-            last = loaded;
+            cached = loaded;
             return loaded;
         } catch (JoseException e) {
             throw new IOException("its keys cannot be read", e);

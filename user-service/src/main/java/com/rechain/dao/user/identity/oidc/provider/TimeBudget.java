@@ -5,10 +5,10 @@ import java.time.Duration;
 
 /** The time that several requests may take together. */
 final class TimeBudget {
-    private final long end;
+    private final long deadlineNanos;
 
-    private TimeBudget(long end) {
-        this.end = end;
+    private TimeBudget(long deadlineNanos) {
+        this.deadlineNanos = deadlineNanos;
     }
 
     /** A budget that runs from now on. */
@@ -22,7 +22,7 @@ final class TimeBudget {
      * @throws IOException if there is none
      */
     Duration left() throws IOException {
-        long left = end - System.nanoTime();
+        long left = deadlineNanos - System.nanoTime();
         if (left <= 0) {
             throw new IOException("the requests took too long together");
         }

@@ -28,13 +28,13 @@ class TokenEndpoint {
     /**
      * The provider's response with the tokens; empty if it does not accept the code.
      *
-     * @param returnAddress the redirect URI of the authorization request
+     * @param redirectUri the redirect URI of the authorization request
      * @throws IOException if the provider does not answer, or does not know this platform
      */
     Optional<JsonNode> requestTokens(
             ProviderSettings provider,
             ProviderMetadata metadata,
-            String returnAddress,
+            String redirectUri,
             String code,
             SignInAttempt attempt,
             TimeBudget budget)
@@ -42,7 +42,7 @@ class TokenEndpoint {
         Map<String, String> form = new LinkedHashMap<>();
         form.put("grant_type", "authorization_code");
         form.put("code", code);
-        form.put("redirect_uri", returnAddress);
+        form.put("redirect_uri", redirectUri);
         form.put("code_verifier", attempt.verifier());
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(metadata.token())
@@ -50,7 +50,7 @@ class TokenEndpoint {
         authenticate(provider, metadata, request, form);
         Reply reply = http.send(request.POST(BodyPublishers.ofString(FormText.of(form))), budget);
         if (reply.status() == BAD_REQUEST || reply.status() == UNAUTHORIZED) {
-            requireInvalidCode(reply.json().path("error").asText());
+            throwUnlessInvalidGrant(reply.json().path("error").asText());
             return Optional.empty();
         }
         return Optional.of(reply.orFail().json());
@@ -67,16 +67,16 @@ class TokenEndpoint {
             return;
         }
         // Client id and secret are URL-encoded before joining (RFC 6749, section 2.3.1).
-        String both =
+        String credentials =
                 FormText.encode(provider.clientId())
                         + ":"
                         + FormText.encode(provider.clientSecret());
-        byte[] bytes = both.getBytes(StandardCharsets.US_ASCII);
+        byte[] bytes = credentials.getBytes(StandardCharsets.US_ASCII);
         request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
     }
 
     /** Throws unless the error means a wrong code. Other errors indicate wrong settings. */
-    private static void requireInvalidCode(String error) throws IOException {
+    private static void throwUnlessInvalidGrant(String error) throws IOException {
         if (!error.equals("invalid_grant")) {
             throw new IOException(
                     "it refuses this platform with the error "

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class ProviderAccounts {
-    private static final int NUMBERS = 1_000_000;
+    private static final int HANDLE_SUFFIX_BOUND = 1_000_000;
 
     private final LinkedIdentities identities;
     private final AccountService accounts;
@@ -71,13 +71,13 @@ class ProviderAccounts {
         AccountView account =
                 known.isPresent() ? accounts.find(known.get()).orElseThrow() : create(claims);
         return claims.provedAddress()
-                .filter(proved -> canConfirm(account, proved))
-                .map(proved -> confirm(account, proved))
+                .filter(verifiedEmail -> canConfirm(account, verifiedEmail))
+                .map(verifiedEmail -> confirm(account, verifiedEmail))
                 .orElse(account);
     }
 
     private AccountView create(ProviderClaims claims) {
-        int number = ThreadLocalRandom.current().nextInt(NUMBERS);
+        int handleSuffix = ThreadLocalRandom.current().nextInt(HANDLE_SUFFIX_BOUND);
         EmailAddress address = claims.address();
         Stream<@Nullable String> names =
                 Stream.of(
@@ -85,7 +85,7 @@ class ProviderAccounts {
                         address == null ? null : address.text(),
                         claims.displayName());
         Handle handle =
-                accounts.firstFree(HandleProposal.of(names, number))
+                accounts.firstFree(HandleProposal.of(names, handleSuffix))
                         .orElseThrow(ConcurrentSignUpException::new);
         String name = Objects.requireNonNullElse(claims.displayName(), handle.text());
         AccountView account =
@@ -108,21 +108,21 @@ class ProviderAccounts {
     }
 
     /** Whether the account is active and unconfirmed, and has this email address or none. */
-    private static boolean canConfirm(AccountView account, EmailAddress proved) {
+    private static boolean canConfirm(AccountView account, EmailAddress verifiedEmail) {
         boolean same =
                 EmailAddress.parse(account.email())
-                        .filter(own -> own.mailbox().equals(proved.mailbox()))
+                        .filter(own -> own.mailbox().equals(verifiedEmail.mailbox()))
                         .isPresent();
         return account.status() == AccountStatus.ACTIVE
                 && account.emailVerifiedAt() == null
                 && (same || !AddressOwnership.isMailbox(account.email()));
     }
 
-    private AccountView confirm(AccountView account, EmailAddress proved) {
-        if (addresses.isTaken(account.id(), proved)) {
+    private AccountView confirm(AccountView account, EmailAddress verifiedEmail) {
+        if (addresses.isTaken(account.id(), verifiedEmail)) {
             return account;
         }
-        addresses.assign(account.id(), proved);
+        addresses.assign(account.id(), verifiedEmail);
         // The new account's confirmation link is no longer needed.
         links.revoke(account.id(), Set.of(LinkKind.CONFIRM_ADDRESS));
         log.addressConfirmed(account.id());

@@ -29,7 +29,7 @@ public class ProviderSignIns {
     private final SessionService sessions;
     private final SecurityLog log;
     private final MeterRegistry metrics;
-    private final ProvedAddresses proved;
+    private final ProvedAddresses provedAddresses;
 
     ProviderSignIns(
             IdentityProofs proofs,
@@ -38,8 +38,8 @@ public class ProviderSignIns {
             SessionService sessions,
             SecurityLog log,
             MeterRegistry metrics,
-            ProvedAddresses proved) {
-        this.proved = proved;
+            ProvedAddresses provedAddresses) {
+        this.provedAddresses = provedAddresses;
         this.proofs = proofs;
         this.providerAccounts = providerAccounts;
         this.accounts = accounts;
@@ -66,8 +66,8 @@ public class ProviderSignIns {
             case Refused(Problem problem) ->
                     log.providerSignInFailed(problem.code(), client.address());
         }
-        String counted = outcome instanceof SignedIn ? "provider-ok" : "provider-refused";
-        metrics.counter("dao.logins", "outcome", counted).increment();
+        String outcomeTag = outcome instanceof SignedIn ? "provider-ok" : "provider-refused";
+        metrics.counter("dao.logins", "outcome", outcomeTag).increment();
         return outcome;
     }
 
@@ -78,7 +78,7 @@ public class ProviderSignIns {
                         QuarkusTransaction.requiringNew()
                                 .call(() -> providerAccounts.findOrCreate(claims))
                                 .id();
-                UUID accountId = proved.takeOverMemberships(known);
+                UUID accountId = provedAddresses.takeOverMemberships(known);
                 return QuarkusTransaction.requiringNew()
                         .call(() -> startSession(accountId, client));
             } catch (AddressTakenException _) {

@@ -43,7 +43,7 @@ class PasskeySignInService {
 
     /** Options with a new challenge; empty if the public URL does not support passkeys. */
     Optional<RequestOptions> options() {
-        return passkeys.askForAny(challenges.make(PURPOSE));
+        return passkeys.optionsForAnyPasskey(challenges.make(PURPOSE));
     }
 
     PasskeySignInOutcome signIn(SignedChallenge signed, Client client) {

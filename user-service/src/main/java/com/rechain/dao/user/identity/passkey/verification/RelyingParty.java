@@ -34,7 +34,7 @@ public record RelyingParty(String id, String origin) {
     }
 
     /** The response if the public URL does not support passkeys. */
-    public static Response missing() {
+    public static Response unavailableResponse() {
         return ProblemResponses.of(
                 UserProblem.PASSKEYS_UNAVAILABLE.with(
                         "Browsers accept passkeys only for a name with HTTPS, and for localhost. Operators set it as"

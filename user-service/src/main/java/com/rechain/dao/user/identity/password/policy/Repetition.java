@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Detects repeated text and sequences of neighbouring characters. */
 final class Repetition {
-    private static final List<String> ROWS =
+    private static final List<String> SEQUENCES =
             List.of(
                     "abcdefghijklmnopqrstuvwxyz",
                     "0123456789",
@@ -39,7 +39,7 @@ final class Repetition {
      */
     static boolean isSequence(String text) {
         String backwards = new StringBuilder(text).reverse().toString();
-        return ROWS.stream().anyMatch(row -> follows(row, text) || follows(row, backwards));
+        return SEQUENCES.stream().anyMatch(row -> follows(row, text) || follows(row, backwards));
     }
 
     private static boolean follows(String row, String text) {

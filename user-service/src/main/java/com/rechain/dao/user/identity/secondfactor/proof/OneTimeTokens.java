@@ -105,9 +105,9 @@ public class OneTimeTokens {
     }
 
     private byte[] proof(String purpose, byte[] signed) {
-        byte[] about = purpose.getBytes(StandardCharsets.UTF_8);
+        byte[] purposeBytes = purpose.getBytes(StandardCharsets.UTF_8);
         byte[] message =
-                ByteBuffer.allocate(signed.length + about.length).put(signed).put(about).array();
+                ByteBuffer.allocate(signed.length + purposeBytes.length).put(signed).put(purposeBytes).array();
         return Arrays.copyOf(hmac.of(message), LENGTH - SIGNED_LENGTH);
     }
 }

@@ -42,7 +42,7 @@ public class RecentSignIn {
     }
 
     /** The response to a caller who must sign in or enter the password again. */
-    public static Response missing() {
+    public static Response signInRequiredResponse() {
         return ProblemResponses.of(
                 UserProblem.RECENT_SIGN_IN_REQUIRED.with(
                         "Enter your password again (POST /api/v1/auth/confirm-password), or sign in again. Then you"

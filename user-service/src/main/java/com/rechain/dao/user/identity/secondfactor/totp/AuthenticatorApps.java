@@ -32,7 +32,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class AuthenticatorApps {
     private static final Logger LOG = Logger.getLogger(AuthenticatorApps.class);
-    private static final Duration CONFIRMED_WITHIN = Duration.ofMinutes(15);
+    private static final Duration SETUP_TIMEOUT = Duration.ofMinutes(15);
     // NIST SP 800-63B allows at most 100 consecutive failures; a code has only six digits.
     private static final int MAX_FAILURES = 100;
     private static final int NOTIFY_AFTER_FAILURES = 10;
@@ -119,7 +119,7 @@ public class AuthenticatorApps {
 
     /** The 30-second time step for which the unconfirmed app shows {@code code}; empty if none. */
     private OptionalLong stepOfNewApp(UUID accountId, String code) {
-        return recent(accountId, false)
+        return findRecent(accountId, false)
                 .map(app -> match(accountId, app, code))
                 .orElseGet(OptionalLong::empty);
     }
@@ -130,21 +130,21 @@ public class AuthenticatorApps {
      * valid one.
      */
     private ConfirmAppOutcome withoutNewApp(UUID accountId, String code) {
-        if (recent(accountId, false).isPresent()) {
+        if (findRecent(accountId, false).isPresent()) {
             return new WrongCode();
         }
-        return recent(accountId, true)
+        return findRecent(accountId, true)
                 .filter(app ->
                         secret(accountId, app)
-                                .filter(secret -> TotpCodes.isOf(secret, app.lastStep(), code))
+                                .filter(secret -> TotpCodes.isCodeOfStep(secret, app.lastStep(), code))
                                 .isPresent())
                 .<ConfirmAppOutcome>map(_ -> new Confirmed(List.of()))
                 .orElseGet(NothingToConfirm::new);
     }
 
-    /** The app that was created or confirmed within {@link #CONFIRMED_WITHIN}. */
-    private Optional<StoredTotp> recent(UUID accountId, boolean confirmed) {
-        Instant oldest = clock.instant().minus(CONFIRMED_WITHIN);
+    /** The app that was created or confirmed within {@link #SETUP_TIMEOUT}. */
+    private Optional<StoredTotp> findRecent(UUID accountId, boolean confirmed) {
+        Instant oldest = clock.instant().minus(SETUP_TIMEOUT);
         return rows.find(accountId, confirmed).filter(app -> app.createdAt().isAfter(oldest));
     }
 

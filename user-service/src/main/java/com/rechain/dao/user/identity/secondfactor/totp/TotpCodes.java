@@ -28,15 +28,15 @@ final class TotpCodes {
      */
     static OptionalLong match(TotpSecret secret, String typed, Instant now, long lastStep) {
         byte[] code = digits(typed);
-        long present = now.getEpochSecond() / STEP_SECONDS;
-        return LongStream.rangeClosed(present - 1, present + 1)
+        long currentStep = now.getEpochSecond() / STEP_SECONDS;
+        return LongStream.rangeClosed(currentStep - 1, currentStep + 1)
                 .filter(step -> step > lastStep)
                 .filter(step -> MessageDigest.isEqual(code(secret, step), code))
                 .findFirst();
     }
 
     /** Whether {@code typed} is the code of this step, however long ago that was. */
-    static boolean isOf(TotpSecret secret, long step, String typed) {
+    static boolean isCodeOfStep(TotpSecret secret, long step, String typed) {
         return MessageDigest.isEqual(code(secret, step), digits(typed));
     }
 

@@ -56,8 +56,8 @@ public class TotpResource {
     public Response begin() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? apps.begin(me).map(NoStoreResponses::ok).orElseGet(RecentSignIn::missing)
-                : RecentSignIn.missing();
+                ? apps.begin(me).map(NoStoreResponses::ok).orElseGet(RecentSignIn::signInRequiredResponse)
+                : RecentSignIn.signInRequiredResponse();
     }
 
     @POST
@@ -101,7 +101,7 @@ public class TotpResource {
     public Response remove() {
         Caller me = caller.require();
         if (!recentSignIn.mayChangeSignInMethods(me)) {
-            return RecentSignIn.missing();
+            return RecentSignIn.signInRequiredResponse();
         }
         return apps.remove(me.userId())
                 ? Response.noContent().build()

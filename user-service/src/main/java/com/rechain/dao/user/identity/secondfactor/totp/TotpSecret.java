@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 @SuppressWarnings("ArrayRecordComponent") // callers must not modify the array
 record TotpSecret(byte[] bytes) {
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int LENGTH = 20;
+    private static final int SECRET_BYTES = 20;
     private static final int RADIX = 32;
-    private static final int DIGITS = LENGTH * Byte.SIZE / 5;
+    private static final int DIGITS = SECRET_BYTES * Byte.SIZE / 5;
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     static TotpSecret make() {
-        byte[] bytes = new byte[LENGTH];
+        byte[] bytes = new byte[SECRET_BYTES];
         RANDOM.nextBytes(bytes);
         return new TotpSecret(bytes);
     }

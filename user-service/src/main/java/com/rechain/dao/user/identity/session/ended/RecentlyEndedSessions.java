@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class RecentlyEndedSessions implements EndedSessionsSource {
     // The id of a program token or ballot link is the session id in its access tokens.
-    private static final String ENDED =
+    private static final String SELECT_ENDED =
             "SELECT id, NULL FROM session WHERE revoked_at >= ?"
                     + " UNION ALL SELECT id, NULL FROM program_token WHERE revoked_at >= ?"
                     + " UNION ALL SELECT id, NULL FROM mail_link WHERE kind = 'BALLOT' AND revoked_at >= ?";
@@ -90,14 +90,14 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         }
         try {
             Reading reading = sharedReading();
-            long age = Duration.ofNanos(System.nanoTime() - reading.nanos()).toMillis();
+            long ageMillis = Duration.ofNanos(System.nanoTime() - reading.nanos()).toMillis();
             return new EndedSessionsUpdate(
                     reading.asOf(),
                     retention().toSeconds(),
                     reading.sessions(),
                     reading.changes().size() > MAX_CHANGES
                             ? null
-                            : new ChangedMembers(age, reading.changes()));
+                            : new ChangedMembers(ageMillis, reading.changes()));
         } catch (IllegalStateException e) {
             if (!Unavailability.isCauseOf(e)) {
                 throw e;
@@ -129,7 +129,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         Instant now = clock.instant();
         Instant from = now.minus(ChangedMembers.COVERED).minus(LONGEST_COMMIT);
         Sql both =
-                Sql.of(ENDED)
+                Sql.of(SELECT_ENDED)
                         .with(from, from, from)
                         .add(" UNION ALL (")
                         .add(memberChanges.since(from, MAX_CHANGES + 1))
@@ -165,7 +165,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** Reads the replica if the primary is down. No session can end then, so none is missing. */
     private List<UUID> find(Instant from) {
         SqlFunction<Connection, List<UUID>> query =
-                c -> Sql.of(ENDED).with(from, from, from).list(c, row -> Columns.id(row, "id"));
+                c -> Sql.of(SELECT_ENDED).with(from, from, from).list(c, row -> Columns.id(row, "id"));
         try {
             return primary.call(query);
         } catch (IllegalStateException e) {

@@ -21,7 +21,7 @@ final class DomainSpellings {
     private static final IDNA UTS46 =
             IDNA.getUTS46Instance(IDNA.NONTRANSITIONAL_TO_ASCII | IDNA.NONTRANSITIONAL_TO_UNICODE);
     // ICU writes this character into a label that it cannot convert.
-    private static final String FAILED = "\uFFFD";
+    private static final String FAILURE_MARKER = "\uFFFD";
 
     private DomainSpellings() {}
 
@@ -49,7 +49,7 @@ final class DomainSpellings {
     /** Encodes a label in Punycode. Leaves it unchanged if it is not a valid label. */
     private static String ascii(String label) {
         String text = UTS46.labelToASCII(label, new StringBuilder(), new IDNA.Info()).toString();
-        return text.contains(FAILED) ? label : text;
+        return text.contains(FAILURE_MARKER) ? label : text;
     }
 
     private static String eachLabel(String domain, UnaryOperator<String> change) {

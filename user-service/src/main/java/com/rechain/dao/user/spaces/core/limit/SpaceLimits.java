@@ -117,7 +117,7 @@ public class SpaceLimits {
     }
 
     /** The error response for a request to a closed space. */
-    static Problem closed(String reason) {
+    static Problem closedProblem(String reason) {
         return UserProblem.SPACE_CLOSED
                 .with("An operator of the platform has closed this space: " + reason)
                 .and("reason", reason);
@@ -136,7 +136,7 @@ public class SpaceLimits {
         SpaceTerms terms = find(spaceId).orElseGet(() -> new SpaceTerms(null, defaults()));
         String reason = terms.closedReason();
         if (reason != null) {
-            throw new ProblemException(closed(reason));
+            throw new ProblemException(closedProblem(reason));
         }
         return terms.limits();
     }
@@ -149,14 +149,14 @@ public class SpaceLimits {
         return new SpaceTerms(
                 row.getString("closed_reason"),
                 new Limits(
-                        or(Columns.integerOrNull(row, "members"), defaults.members()),
-                        or(Columns.integerOrNull(row, "open_proposals"), defaults.openProposals()),
-                        or(
+                        overrideOrDefault(Columns.integerOrNull(row, "members"), defaults.members()),
+                        overrideOrDefault(Columns.integerOrNull(row, "open_proposals"), defaults.openProposals()),
+                        overrideOrDefault(
                                 Columns.integerOrNull(row, "invitations_per_day"),
                                 defaults.invitationsPerDay())));
     }
 
-    private static int or(@Nullable Integer override, int defaultValue) {
+    private static int overrideOrDefault(@Nullable Integer override, int defaultValue) {
         return override == null ? defaultValue : override;
     }
 }

@@ -82,7 +82,7 @@ public class KeptMemberships {
     public void release(UUID memberId) {
         ofMember(memberId)
                 .ifPresent(kept -> {
-                    links.revokeAbout(List.of(kept.invitationId()));
+                    links.revokeBySubject(List.of(kept.invitationId()));
                     primary.call(Sql.of(RELEASE).with(kept.invitationId())::update);
                 });
     }

@@ -50,7 +50,7 @@ public record MemberDetails(
     }
 
     /** Returns the first validation error. For values that are not in a request body. */
-    public Optional<FieldError> flaw() {
+    public Optional<FieldError> firstError() {
         return TextRule.line(0, MAX_NUMBER)
                 .check("number", Objects.toString(number, ""))
                 .or(() ->

@@ -40,8 +40,8 @@ public class RegisterDetails {
     /** Returns the details by person id. People without details are left out. */
     public Map<UUID, MemberDetails> of(UUID spaceId, Collection<UUID> people) {
         Map<UUID, MemberDetails> found = new HashMap<>();
-        for (List<UUID> some : batches(people)) {
-            Sql select = Sql.of(FIND).with(spaceId).add(Sql.marks(some.size()), some.toArray());
+        for (List<UUID> batch : batches(people)) {
+            Sql select = Sql.of(FIND).with(spaceId).add(Sql.marks(batch.size()), batch.toArray());
             primary.call(c ->
                             select.list(
                                     c,
@@ -56,7 +56,7 @@ public class RegisterDetails {
 
     /**
      * Applies changes. The caller has checked that the people belong to the space, and that no
-     * change has a {@link MemberDetails#flaw}.
+     * change has a {@link MemberDetails#firstError}.
      *
      * @return the number of people whose details changed
      */
@@ -77,8 +77,8 @@ public class RegisterDetails {
                 written.add(Map.entry(id, after));
             }
         });
-        batches(written).forEach(some -> primary.call(insert(spaceId, some)::update));
-        batches(emptied).forEach(some -> delete(spaceId, some));
+        batches(written).forEach(batch -> primary.call(insert(spaceId, batch)::update));
+        batches(emptied).forEach(batch -> delete(spaceId, batch));
         return written.size() + emptied.size();
     }
 
@@ -107,9 +107,9 @@ public class RegisterDetails {
     /** Deletes these people's details in all spaces. Returns the number of rows deleted. */
     public int forget(Collection<UUID> people) {
         return batches(people).stream()
-                .map(some ->
+                .map(batch ->
                         Sql.of("DELETE FROM register_entry WHERE person_id IN ")
-                                .add(Sql.marks(some.size()), some.toArray()))
+                                .add(Sql.marks(batch.size()), batch.toArray()))
                 .mapToInt(delete -> primary.call(delete::update))
                 .sum();
     }

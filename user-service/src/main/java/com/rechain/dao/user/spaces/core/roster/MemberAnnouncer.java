@@ -42,9 +42,9 @@ class MemberAnnouncer implements MemberChangeQuery {
 
     /** Announces a change of the current transaction after its commit. */
     void announceAfterCommit(@Nullable Membership before, Membership after) {
-        Changed all = pendingChanges();
-        all.accountIds.add(after.accountId());
-        all.revokes |= before != null && before.isActive() && !before.equals(after);
+        Changed pending = pendingChanges();
+        pending.accountIds.add(after.accountId());
+        pending.revokes |= before != null && before.isActive() && !before.equals(after);
         if (isAdmin(before) != isAdmin(after)) {
             // The overview of a space names its admins.
             invalidations.afterCommit(List.of(Tags.of("space", after.spaceId())));

@@ -20,8 +20,8 @@ public record Membership(
         return isActive() && role == SpaceRole.OWNER;
     }
 
-    public Membership as(SpaceRole next) {
-        return new Membership(spaceId, accountId, next, state, joinedAt);
+    public Membership withRole(SpaceRole newRole) {
+        return new Membership(spaceId, accountId, newRole, state, joinedAt);
     }
 
     public boolean isBanned() {

@@ -76,10 +76,10 @@ public class RosterChanges {
             log.recordAdded(member, weight, reason);
         }
         // Record a returning member's weight even if 0: the next return depends on it.
-        if (former != null || differs(member, weight, reason)) {
-            append(member, weight, reason);
+        if (former != null || weightDiffers(member, weight, reason)) {
+            appendCheckpoint(member, weight, reason);
         }
-        announce(member, weight, reason, reason.source() != WeightSource.FOUNDED, null);
+        publishEvent(member, weight, reason, reason.source() != WeightSource.FOUNDED, null);
     }
 
     /** Updates a member's row, and the weight if it differs. */
@@ -94,9 +94,9 @@ public class RosterChanges {
         store(before, membership, reason.effectiveAt());
         // Leaving is recorded even if the weight was 0, because it ends delegations.
         if (reason.source() == WeightSource.LEFT || !weight.equals(weightBefore)) {
-            append(membership, weight, reason);
+            appendCheckpoint(membership, weight, reason);
         }
-        announce(
+        publishEvent(
                 membership,
                 weight,
                 reason,
@@ -125,11 +125,11 @@ public class RosterChanges {
         listener.review(after.spaceId(), after.accountId());
     }
 
-    private boolean differs(Membership member, Weight weight, Reason reason) {
+    private boolean weightDiffers(Membership member, Weight weight, Reason reason) {
         return !weight.equals(weight(member.spaceId(), member.accountId(), reason.effectiveAt()));
     }
 
-    private void append(Membership member, Weight weight, Reason reason) {
+    private void appendCheckpoint(Membership member, Weight weight, Reason reason) {
         Checkpoint checkpoint =
                 new Checkpoint(
                         member.accountId(),
@@ -140,7 +140,7 @@ public class RosterChanges {
         ledger.append(member.spaceId(), reason.effectiveAt(), List.of(checkpoint));
     }
 
-    private void announce(
+    private void publishEvent(
             Membership member,
             Weight weight,
             Reason reason,

@@ -154,10 +154,10 @@ public class SpaceResource {
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid CreateSpaceRequest request) {
         UUID founder = caller.require().userId();
-        IdempotentRequest once =
+        IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(founder, founder, key, "POST /spaces", request);
         Supplier<NewSpace> values = request.kind().select(foundings).prepare(request, founder);
-        return keys.once(once, () -> created(spaces.create(values.get(), founder)));
+        return keys.once(idempotentRequest, () -> created(spaces.create(values.get(), founder)));
     }
 
     @GET

@@ -30,11 +30,11 @@ public final class WeightScaleRows {
      * Reads the current scale with a shared lock that lasts until the transaction ends. For callers
      * that write weights without the roster lock.
      */
-    public static WeightScale hold(Connection connection, UUID spaceId) throws SQLException {
+    public static WeightScale lockShared(Connection connection, UUID spaceId) throws SQLException {
         return read(connection, CURRENT + " LOCK IN SHARE MODE", spaceId);
     }
 
-    /** Reads the current scale with an exclusive lock; waits for callers of {@link #hold}. */
+    /** Reads the current scale with an exclusive lock; waits for callers of {@link #lockShared}. */
     public static WeightScale lock(Connection connection, UUID spaceId) throws SQLException {
         return read(connection, CURRENT + " FOR UPDATE", spaceId);
     }

@@ -33,7 +33,7 @@ class ChangeReads {
                     AND v.version = CAST(IF(e.kind = 'RULES', e.value_after, 0) AS SIGNED)) AS rules_after
             FROM change_entry e\
             """;
-    private static final Instant END = Instant.parse("9000-01-01T00:00:00Z");
+    private static final Instant FAR_FUTURE = Instant.parse("9000-01-01T00:00:00Z");
 
     private final ReplicaReads reads;
 
@@ -47,7 +47,7 @@ class ChangeReads {
     /** A page of the entries, newest first. */
     Page<ChangeView> list(Filter filter, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
-        Instant changedAt = after == null ? END : after.instant(0);
+        Instant changedAt = after == null ? FAR_FUTURE : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
         Sql select =
                 Sql.of(SELECT)

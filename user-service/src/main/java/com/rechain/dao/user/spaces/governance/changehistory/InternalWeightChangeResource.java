@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class InternalWeightChangeResource {
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
 
     private final ChangeReads changes;
 
@@ -49,11 +49,11 @@ public class InternalWeightChangeResource {
         Page<ChangeView> page =
                 changes.list(
                         new ChangeReads.Filter(spaceId, ChangeKind.WEIGHT, null),
-                        PAGE,
+                        PAGE_SIZE,
                         continues ? cursor : Cursor.encode(until, Ids.BEFORE_ALL));
         List<ChangeView> within =
                 page.items().stream().takeWhile(one -> !one.changedAt().isBefore(from)).toList();
-        return Response.ok(new Page<>(within, within.size() == PAGE ? page.nextCursor() : null))
+        return Response.ok(new Page<>(within, within.size() == PAGE_SIZE ? page.nextCursor() : null))
                 .build();
     }
 }

@@ -25,7 +25,7 @@ import java.util.UUID;
 /** Converts all members' weights to new decimals. Earlier ledger entries stay unchanged. */
 @ApplicationScoped
 class MemberRescaling {
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
     private static final String MEMBERS =
             """
             SELECT m.account_id, m.role, a.handle, c.weight, c.source, c.set_by
@@ -63,7 +63,7 @@ class MemberRescaling {
                                     : checkpoints.getLast().accountId());
             page.forEach(member -> checkpoints.add(member.checkpoint()));
             announce(rescaling.spaceId(), page);
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
         invalidations.afterCommit(List.of(WeightLedger.tag(rescaling.spaceId())));
         return checkpoints;
     }
@@ -71,7 +71,7 @@ class MemberRescaling {
     private List<Converted> page(Rescaling rescaling, UUID after) {
         return primary.call(c ->
                 Sql.of(MEMBERS)
-                        .with(rescaling.spaceId(), after, PAGE)
+                        .with(rescaling.spaceId(), after, PAGE_SIZE)
                         .list(c, row -> converted(rescaling, row)));
     }
 
@@ -108,17 +108,17 @@ class MemberRescaling {
     }
 
     private OutboxMessage event(UUID spaceId, Converted member) {
-        Checkpoint next = member.checkpoint();
+        Checkpoint checkpoint = member.checkpoint();
         return outbox.message(
                 MembershipChanged.TYPE,
                 spaceId,
                 new MembershipChanged(
                         spaceId,
-                        next.accountId(),
+                        checkpoint.accountId(),
                         member.role(),
                         MembershipState.ACTIVE,
-                        next.weight(),
-                        next.effectiveAt(),
+                        checkpoint.weight(),
+                        checkpoint.effectiveAt(),
                         false,
                         null));
     }

@@ -102,9 +102,9 @@ public class SettingsService {
         if (!new EntityTag(current.version()).isNamedBy(ifMatch)) {
             return new SettingsOutcome.Stale();
         }
-        Settings whole = space.kind().select(policies).fillOmitted(current.settings(), wanted);
+        Settings complete = space.kind().select(policies).fillOmitted(current.settings(), wanted);
         return checkAndApply(
-                current, whole, valid -> store(current, valid, Author.person(editor, now)));
+                current, complete, valid -> store(current, valid, Author.person(editor, now)));
     }
 
     /** Checks the merge patch {@code changes} without setting anything. */
@@ -118,7 +118,7 @@ public class SettingsService {
 
     /** Applies the merge patch {@code changes} of a proposal that has passed. */
     @Transactional
-    public SettingsOutcome decide(UUID spaceId, UUID proposalId, ObjectNode changes) {
+    public SettingsOutcome applyProposal(UUID spaceId, UUID proposalId, ObjectNode changes) {
         Instant now = ledger.lock(spaceId).orElse(null);
         if (now == null) {
             return new SettingsOutcome.UnknownSpace();
@@ -171,7 +171,7 @@ public class SettingsService {
             return new SettingsOutcome.Refused(refusal.get());
         }
         Settings canonical = policy.canonical(wanted);
-        return check.refuse(current.spaceId(), canonical)
+        return check.findProblem(current.spaceId(), canonical)
                 .<SettingsOutcome>map(SettingsOutcome.Refused::new)
                 .orElseGet(() -> onValid.apply(canonical));
     }

@@ -137,13 +137,13 @@ public class AddresslessMembers {
                 !before.mailbox().equals(KnownPerson.mailbox(wanted.sharedAddress()));
         if (addressChanges) {
             requireShareable(spaceId, wanted.sharedAddress(), now);
-            endMailedLinks(accountId, now);
+            revokeMailedLinks(accountId, now);
             logStep(spaceId, accountId, Step.READDRESSED, editorId, now);
         }
         if (!before.name().equals(wanted.name())) {
             logStep(spaceId, accountId, Step.RENAMED, editorId, now);
         }
-        accounts.correct(
+        accounts.updateNameAndSharedAddress(
                 accountId,
                 wanted.name(),
                 addressChanges ? wanted.sharedAddress() : before.address());
@@ -185,13 +185,13 @@ public class AddresslessMembers {
         if (Objects.equals(person.address(), address)) {
             kept.release(accountId);
         } else {
-            endMailedLinks(accountId, now);
+            revokeMailedLinks(accountId, now);
         }
-        accounts.correct(accountId, person.name(), address);
+        accounts.updateNameAndSharedAddress(accountId, person.name(), address);
         return person.name();
     }
 
-    private void endMailedLinks(UUID accountId, Instant now) {
+    private void revokeMailedLinks(UUID accountId, Instant now) {
         kept.release(accountId);
         primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
     }

@@ -14,7 +14,7 @@ import java.util.UUID;
 /** Decides whether a row of an uploaded member list is an existing member or invitee. */
 final class Likeness {
     /** The minimum {@link #score} of a line that has the person's member number or name. */
-    static final int SAME_NUMBER = 200;
+    static final int SAME_NUMBER_SCORE = 200;
 
     private final PeopleList list;
     private final Map<UUID, MemberDetails> details;
@@ -58,17 +58,17 @@ final class Likeness {
 
     /** Scores how well a line matches a person. Higher is better. */
     long score(ListLine line, KnownPerson person) {
-        return (hasSameName(line, person) ? 2 * SAME_NUMBER : 0)
-                + (hasSameNumber(line, person) ? SAME_NUMBER : 0)
-                + (words(line).equals(Cells.nameWords(person.name())) ? SAME_NUMBER / 2 : 0)
+        return (hasSameName(line, person) ? 2 * SAME_NUMBER_SCORE : 0)
+                + (hasSameNumber(line, person) ? SAME_NUMBER_SCORE : 0)
+                + (words(line).equals(Cells.nameWords(person.name())) ? SAME_NUMBER_SCORE / 2 : 0)
                 + commonWords(line, person);
     }
 
     /** Whether the line is the person known to own its email address. May ask the uploader. */
-    boolean isHolder(ListLine line, KnownPerson holder) {
+    boolean isAddressOwner(ListLine line, KnownPerson owner) {
         List<String> listed = words(line);
-        List<String> known = Cells.nameWords(holder.name());
-        if (listed.isEmpty() || known.isEmpty() || hasSameName(line, holder)) {
+        List<String> known = Cells.nameWords(owner.name());
+        if (listed.isEmpty() || known.isEmpty() || hasSameName(line, owner)) {
             return true;
         }
         boolean isShortForm = isWithin(listed, known) || isWithin(known, listed);
@@ -81,16 +81,16 @@ final class Likeness {
                 isShortForm
                         || (address.contains(listed.getFirst())
                                 && !address.contains(known.getFirst()))
-                        || (hasSameNumber(line, holder)
+                        || (hasSameNumber(line, owner)
                                 && listed.getFirst().equals(known.getFirst()));
-        return confirmSamePerson(line, holder, isLikely);
+        return confirmSamePerson(line, owner, isLikely);
     }
 
     /** Asks the uploader whether the line is this person, and records a "no". */
     boolean confirmSamePerson(ListLine line, KnownPerson person, boolean isLikely) {
         boolean hasOtherNumber = hasOtherNumber(line, person);
         String label = hasOtherNumber ? number(person) + " | " + person.name() : person.name();
-        if (list.isOtherPerson(line, label, hasOtherNumber || !isLikely)) {
+        if (list.askIfOtherPerson(line, label, hasOtherNumber || !isLikely)) {
             denied.add(Map.entry(line.row().index(), person.id()));
         }
         return !isDenied(line, person);

@@ -98,7 +98,7 @@ public class ListComparison {
                 AddresslessMembers.Step.RENAMED,
                 editor.accountId(),
                 clock.instant());
-        accounts.correct(memberId, name, before.address());
+        accounts.updateNameAndSharedAddress(memberId, name, before.address());
     }
 
     private Likeness likeness(

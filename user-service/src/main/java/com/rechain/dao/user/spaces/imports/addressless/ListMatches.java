@@ -48,34 +48,34 @@ final class ListMatches {
                                 .reversed()
                                 .thenComparing(KnownPerson::id))
                 .forEach(unmatched::add);
-        Map<String, List<KnownPerson>> holders = index(others, KnownPerson::mailbox);
+        Map<String, List<KnownPerson>> owners = index(others, KnownPerson::mailbox);
         Map<String, List<KnownPerson>> sharers = index(addressless, KnownPerson::mailbox);
-        Map<UUID, ListLine> present = new HashMap<>();
+        Map<UUID, ListLine> lineByPerson = new HashMap<>();
         index(
                         likeness.list().lines().stream()
                                 .filter(line -> line.person().kind() == PersonReference.Kind.EMAIL)
                                 .toList(),
                         ListMatches::mailbox)
                 .forEach((mailbox, lines) -> {
-                    List<KnownPerson> own = holders.getOrDefault(mailbox, List.of());
+                    List<KnownPerson> own = owners.getOrDefault(mailbox, List.of());
                     Optional<ListLine> holder =
                             mailbox.isEmpty()
                                     ? Optional.empty()
                                     : holder(lines, own, sharers.getOrDefault(mailbox, List.of()));
-                    holder.ifPresent(line -> own.forEach(person -> present.put(person.id(), line)));
+                    holder.ifPresent(line -> own.forEach(person -> lineByPerson.put(person.id(), line)));
                     lines.stream()
                             .filter(line -> !holder.equals(Optional.of(line)))
                             .forEach(unknown::add);
                 });
         // An invitee checked in at a meeting is addressless, but still matches by email.
         addressless.stream()
-                .filter(person -> present.containsKey(person.id()))
+                .filter(person -> lineByPerson.containsKey(person.id()))
                 .forEach(person ->
-                        recordMatch(Objects.requireNonNull(present.get(person.id())), person));
+                        recordMatch(Objects.requireNonNull(lineByPerson.get(person.id())), person));
         unknown.sort(Comparator.comparingInt(line -> line.row().index()));
         matchAll();
-        known.forEach((line, person) -> present.put(person.id(), line));
-        absent = others.stream().filter(person -> !present.containsKey(person.id())).toList();
+        known.forEach((line, person) -> lineByPerson.put(person.id(), line));
+        absent = others.stream().filter(person -> !lineByPerson.containsKey(person.id())).toList();
     }
 
     /** The current or former addressless member who matches the line. */
@@ -99,26 +99,26 @@ final class ListMatches {
 
     /** Picks the line that owns an email address: the known owner's, else the first new one. */
     private Optional<ListLine> holder(
-            List<ListLine> lines, List<KnownPerson> holders, List<KnownPerson> sharers) {
+            List<ListLine> lines, List<KnownPerson> owners, List<KnownPerson> sharers) {
         ListLine first = lines.getFirst();
         // Fast path: most rows of a long list match exactly.
         if (lines.size() == 1
                 && sharers.isEmpty()
-                && holders.stream().anyMatch(person -> isSpelledAlike(first, person))) {
+                && owners.stream().anyMatch(person -> isSpelledAlike(first, person))) {
             return Optional.of(first);
         }
         return lines.stream()
                 .filter(line ->
-                        bestScore(line, sharers) < Likeness.SAME_NUMBER
-                                || bestScore(line, holders) >= bestScore(line, sharers))
-                .max(Comparator.comparingLong(line -> bestScore(line, holders)))
+                        bestScore(line, sharers) < Likeness.SAME_NUMBER_SCORE
+                                || bestScore(line, owners) >= bestScore(line, sharers))
+                .max(Comparator.comparingLong(line -> bestScore(line, owners)))
                 .filter(line ->
-                        holders.stream()
+                        owners.stream()
                                 .max(
                                         Comparator.comparingLong((KnownPerson person) ->
                                                         likeness.score(line, person))
                                                 .thenComparing(person -> !person.name().isEmpty()))
-                                .map(person -> likeness.isHolder(line, person))
+                                .map(person -> likeness.isAddressOwner(line, person))
                                 .orElse(true));
     }
 

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListedPeople {
     /** Each new member takes about twenty SQL statements under the roster lock. */
-    static final int MAX_LINES = 500;
+    static final int MAX_NEW_MEMBERS = 500;
 
     private final PeopleList list;
     private final Likeness likeness;
     private final SimilarNames unmatched;
     private final Map<String, List<KnownPerson>> byNumber;
-    private final Map<String, Integer> sharing = new HashMap<>();
+    private final Map<String, Integer> memberCountByMailbox = new HashMap<>();
     private final List<ListLine> newcomers = new ArrayList<>();
     private final List<Member> members = new ArrayList<>();
 
@@ -47,7 +47,7 @@ public final class ListedPeople {
         byNumber.remove("");
         addressless.stream()
                 .filter(KnownPerson::isCurrent)
-                .forEach(person -> sharing.merge(person.mailbox(), 1, Integer::sum));
+                .forEach(person -> memberCountByMailbox.merge(person.mailbox(), 1, Integer::sum));
         Map<String, List<ListLine>> seen = new HashMap<>();
         matches.unknown().forEach(list::takeOut);
         for (ListLine line : list.lines()) {
@@ -108,7 +108,7 @@ public final class ListedPeople {
     private void addOrRejectNewcomer(ListLine line, List<ListLine> namesakes, SimilarNames absent) {
         if (line.name() == null) {
             list.refuse(line, "unique", "must have a name, or an address of its own");
-        } else if (namesakes.stream().anyMatch(other -> mayBeOne(line, other))) {
+        } else if (namesakes.stream().anyMatch(other -> mayBeSamePerson(line, other))) {
             list.refuse(
                     line,
                     "same-name",
@@ -116,15 +116,15 @@ public final class ListedPeople {
         } else if (mayBeMember(line) || hasNamesake(line, absent)) {
             list.skip(line, "namesake", "has the name of a member or an invited person", null);
         } else if (!line.lacksAddress()
-                && sharing.merge(ListMatches.mailbox(line), 1, Integer::sum)
+                && memberCountByMailbox.merge(ListMatches.mailbox(line), 1, Integer::sum)
                         > AddresslessMembers.MAX_SHARING) {
             list.refuse(line, "shared-often", AddresslessMembers.TOO_MANY_SHARING);
-        } else if (newcomers.size() == MAX_LINES) {
+        } else if (newcomers.size() == MAX_NEW_MEMBERS) {
             list.refuse(
                     line,
                     "next-list",
                     "must be sent again: one list adds up to %d members without an address"
-                            .formatted(MAX_LINES));
+                            .formatted(MAX_NEW_MEMBERS));
         } else {
             newcomers.add(line);
         }
@@ -134,7 +134,7 @@ public final class ListedPeople {
      * Whether two namesakes with different emails may be one person. RepeatedPeople asks about the
      * other cases.
      */
-    private boolean mayBeOne(ListLine line, ListLine namesake) {
+    private boolean mayBeSamePerson(ListLine line, ListLine namesake) {
         return !line.lacksAddress()
                 && !namesake.lacksAddress()
                 && !line.person().equals(namesake.person())

@@ -26,8 +26,8 @@ final class BodyReader {
     private final ColumnMeanings meanings;
     private final WeightScale spaceScale;
     private final Meaning personColumn;
-    private final boolean namesStandAlone;
-    private final boolean namesAreInAddresses;
+    private final boolean allowsNameOnlyRows;
+    private final boolean namesAreInEmailColumn;
     private final Map<String, Optional<PersonCell>> people = new HashMap<>();
 
     BodyReader(
@@ -44,22 +44,22 @@ final class BodyReader {
         personColumn = meanings.person().orElseThrow();
         List<Row> named = table.body().stream().filter(this::namesPerson).toList();
         boolean isNarrow = named.isEmpty() || named.stream().anyMatch(row -> row.count() <= 2);
-        namesStandAlone = isNarrow && meanings.index(Meaning.WEIGHT) < 0;
-        namesAreInAddresses =
+        allowsNameOnlyRows = isNarrow && meanings.index(Meaning.WEIGHT) < 0;
+        namesAreInEmailColumn =
                 !meanings.hasNames() && named.stream().anyMatch(row -> !name(row).isEmpty());
     }
 
     void read(LocalDate today) {
         RowSelection selection = new RowSelection(list, this, table, meanings);
-        List<Row> original = selection.byPosition();
+        List<Row> original = selection.selectByPosition();
         int width = width(original.stream().filter(this::namesPerson).toList());
         List<ListCell> corrections = list.options().corrections();
         List<Row> body = ListCell.apply(corrections, original, Math.min(width, columns.size()));
-        selection.byContent(body, columns, today);
+        selection.selectByContent(body, columns, today);
         List<Row> used = body.stream().filter(selection::isUsed).filter(this::isDataRow).toList();
 
         WeightCells weights = new WeightCells(meanings.index(Meaning.WEIGHT), used, spaceScale);
-        if (!weights.settle(list)) {
+        if (!weights.resolveFormat(list)) {
             return;
         }
         table.above().forEach(row -> list.add(aboveHeader(row, meanings.index(personColumn))));
@@ -71,7 +71,7 @@ final class BodyReader {
         }
     }
 
-    private void readRows(List<Row> body, RowSelection selection, RowReader lines) {
+    private void readRows(List<Row> body, RowSelection selection, RowReader rowReader) {
         int count = 0;
         for (Row row : body) {
             Optional<LeftOut> leftOut = selection.leftOut(row);
@@ -81,14 +81,14 @@ final class BodyReader {
                 throw FileRefusals.tooLarge(
                         "A list can have at most %d people".formatted(count - 1));
             } else if (isAddressless(row)) {
-                lines.read(row, withoutAddress(row));
+                rowReader.read(row, withoutAddress(row));
             } else if (hasNameButNoAddress(row)) {
                 list.refuse(
                         row,
                         "name-alone",
                         "must have more than a name, which may be a heading. Write - as the address of a person without one");
             } else {
-                lines.read(row, person(row).orElse(null));
+                rowReader.read(row, person(row).orElse(null));
             }
         }
     }
@@ -102,7 +102,7 @@ final class BodyReader {
     private PersonCell withoutAddress(Row row) {
         String cell = row.cell(meanings.index(personColumn));
         return PersonCell.withoutAddress(
-                namesAreInAddresses && PersonCell.isName(cell) ? cell : "");
+                namesAreInEmailColumn && PersonCell.isName(cell) ? cell : "");
     }
 
     String name(Row row) {
@@ -129,7 +129,7 @@ final class BodyReader {
 
     /** A name-only row counts only in narrow lists, because elsewhere it may be a heading. */
     boolean isAddressless(Row row) {
-        return hasNameButNoAddress(row) && (namesStandAlone || row.count() > 1);
+        return hasNameButNoAddress(row) && (allowsNameOnlyRows || row.count() > 1);
     }
 
     /** False for a mistyped or misplaced email address, which must stay an error. */
@@ -137,7 +137,7 @@ final class BodyReader {
         return list.readsAddressless()
                 && personColumn == Meaning.EMAIL
                 && !namesPerson(row)
-                && PersonCell.saysNone(row.cell(meanings.index(personColumn)))
+                && PersonCell.meansNoAddress(row.cell(meanings.index(personColumn)))
                 && !row.hasAddress()
                 && name(row).codePoints().anyMatch(Character::isLetter);
     }

@@ -48,11 +48,11 @@ public final class ListReader {
                 options.addressless()
                         ? Layouts.withColumnOfAddresses(plain, options.guess(), choosesName)
                         : plain;
-        Table own = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
-        RegisterLookup lookup = RegisterLookup.of(own, file.register());
+        Table withOwners = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
+        RegisterLookup lookup = RegisterLookup.of(withOwners, file.register());
         table = lookup.table();
         unmatched = lookup.unmatched();
-        columns = Column.of(table, file, own.width());
+        columns = Column.of(table, file, withOwners.width());
         for (ColumnChoice choice : options.columns()) {
             if (choice.number() > columns.size()) {
                 String message = "must name one of the %d columns, not %s";
@@ -102,12 +102,12 @@ public final class ListReader {
         if (file.isEncodingGuessed()) {
             encodingQuestion(meanings).ifPresent(questions::add);
         }
-        if (areSettled(questions)) {
-            meanings = settleColumns(meanings, new ArrayList<>(options.columns()), questions);
+        if (areAnswered(questions)) {
+            meanings = resolveColumns(meanings, new ArrayList<>(options.columns()), questions);
         }
         PeopleList list = new PeopleList(purpose, options, file, columns, meanings);
         questions.forEach(list::ask);
-        if (areSettled(questions) && list.isComplete()) {
+        if (areAnswered(questions) && list.isComplete()) {
             new BodyReader(list, table, columns, meanings, spaceScale).read(today);
             int weight = meanings.index(Meaning.WEIGHT);
             if (weight >= 0 && columns.get(weight).isLookedUp()) {
@@ -120,7 +120,7 @@ public final class ListReader {
     }
 
     /** Guesses one meaning at a time, because each can change the doubts about the others. */
-    private ColumnMeanings settleColumns(
+    private ColumnMeanings resolveColumns(
             ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> questions) {
         ColumnDoubts doubts = new ColumnDoubts(columns, meanings, chosen);
         for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
@@ -130,7 +130,7 @@ public final class ListReader {
                             .withAnswers(doubt.suggested(), taken));
             if (options.guess()) {
                 chosen.add(doubt.suggested());
-                return settleColumns(meanings(chosen), chosen, questions);
+                return resolveColumns(meanings(chosen), chosen, questions);
             }
         }
         return meanings;
@@ -149,7 +149,7 @@ public final class ListReader {
         return found;
     }
 
-    private static boolean areSettled(List<Question> questions) {
+    private static boolean areAnswered(List<Question> questions) {
         return questions.stream().allMatch(question -> question.chosen() != null);
     }
 
@@ -163,7 +163,7 @@ public final class ListReader {
             for (int column = 0; column < row.width(); column++) {
                 boolean isUsed = row.number() == header && needsHeader && !row.hasAddress();
                 if ((isUsed || meanings.of(column) != Meaning.IGNORED)
-                        && CodePages.isUnlikely(row.cell(column))) {
+                        && CodePages.isGarbled(row.cell(column))) {
                     String place = file.format().place(row.number());
                     return Optional.of(Questions.encoding(place, row.cell(column)));
                 }

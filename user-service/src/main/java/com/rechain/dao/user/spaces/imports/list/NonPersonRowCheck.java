@@ -30,26 +30,26 @@ final class NonPersonRowCheck {
     private static final int MAX_TOTAL_WORDS = 4;
     private static final int MAX_QUESTIONS = 30;
 
-    private final BodyReader people;
+    private final BodyReader reader;
     private final ColumnMeanings columns;
     private final int personColumn;
     private final WeightCells weights;
     private final RowSelection selection;
     private final List<Row> body;
-    private final List<Row> named;
+    private final List<Row> personRows;
     private final @Nullable Row header;
     private final long fewestCells;
     private final Sums sums;
     private final boolean haveFullNames;
 
     NonPersonRowCheck(
-            BodyReader people,
+            BodyReader reader,
             ColumnMeanings columns,
             WeightCells weights,
             RowSelection selection,
             List<Row> body,
             @Nullable Row header) {
-        this.people = people;
+        this.reader = reader;
         this.columns = columns;
         this.personColumn = columns.index(columns.person().orElseThrow());
         this.weights = weights;
@@ -57,16 +57,16 @@ final class NonPersonRowCheck {
         this.body = body;
         this.header = header;
         List<Row> used = body.stream().filter(selection::isUsed).toList();
-        List<Row> withPerson = used.stream().filter(people::namesPerson).toList();
-        named = withPerson.isEmpty() ? body : withPerson;
-        fewestCells = named.stream().mapToLong(Row::count).min().orElse(0);
+        List<Row> withPerson = used.stream().filter(reader::namesPerson).toList();
+        personRows = withPerson.isEmpty() ? body : withPerson;
+        fewestCells = personRows.stream().mapToLong(Row::count).min().orElse(0);
         Map<Row, BigDecimal> amounts = new IdentityHashMap<>();
         body.stream()
                 .filter(row -> !isCalledTotal(row))
                 .forEach(row -> weights.amount(row).ifPresent(amount -> amounts.put(row, amount)));
         sums = new Sums(used, body, amounts, this::mayBeSum);
-        long full = named.stream().map(people::name).filter(PersonCell::isName).count();
-        haveFullNames = 2 * full >= named.size();
+        long full = personRows.stream().map(reader::name).filter(PersonCell::isName).count();
+        haveFullNames = 2 * full >= personRows.size();
     }
 
     /** Skips rows that are not people, and asks the uploader about doubtful ones. */
@@ -78,27 +78,27 @@ final class NonPersonRowCheck {
         for (Row row : body) {
             boolean afterGap = row.number() > previous + 1;
             previous = row.number();
-            boolean isBelow = row.index() > named.getLast().index();
+            boolean isBelow = row.index() > personRows.getLast().index();
             isFooter |= isBelow && (afterGap || isTotal(row) || sums.isLikelyTotal(row));
             if (!selection.isUsed(row)) {
                 continue;
             }
             if (isTotal(row)) {
                 selection.leaveOut(row, "total");
-            } else if (header == null && row.index() <= named.getFirst().index() && isTitle(row)) {
+            } else if (header == null && row.index() <= personRows.getFirst().index() && isTitle(row)) {
                 selection.leaveOut(row, "title");
-            } else if (!people.namesPerson(row) && isNote(row, afterGap)) {
+            } else if (!reader.namesPerson(row) && isNote(row, afterGap)) {
                 selection.leaveOut(row, "note");
             } else if (mayBeTotal(row)) {
                 doubts.add(doubt("total", row, isLikelyPerson(row)));
-            } else if (mayBeFigure(row, isFooter)) {
+            } else if (mayBeStatistic(row, isFooter)) {
                 boolean isFigure = countsAll(row) || (isFooter && sums.isFigure(row));
                 doubts.add(doubt("total", row, hasTypicalName(row) && !isFigure));
             } else if (hasOnlyName(row) && (afterGap || isLikelyHeading(row))) {
                 headings.add(row);
-            } else if (people.isAddressless(row) && mayBeHeader(row)) {
+            } else if (reader.isAddressless(row) && mayBeHeader(row)) {
                 doubts.add(doubt("title", row, header != null && hasTypicalName(row)));
-            } else if (people.isAddressless(row)
+            } else if (reader.isAddressless(row)
                     && (hasOnlyName(row)
                             || !hasTypicalName(row)
                             || row.count() < fewestCells - 1)) {
@@ -109,7 +109,7 @@ final class NonPersonRowCheck {
         }
         // If later groups have a heading, treat a name-only first row as a heading too.
         if (!headings.isEmpty()
-                && headings.getFirst().index() < named.getLast().index()
+                && headings.getFirst().index() < personRows.getLast().index()
                 && hasOnlyName(body.getFirst())
                 && doubts.removeIf(doubt -> doubt.rows().contains(body.getFirst()))) {
             headings.addFirst(body.getFirst());
@@ -117,7 +117,7 @@ final class NonPersonRowCheck {
         headings.forEach(row -> doubts.add(doubt("title", row, false)));
         for (RowGroup group : RowGroup.fewer(doubts, MAX_QUESTIONS)) {
             Row row = group.rows().getFirst();
-            selection.settle(
+            selection.askAndApply(
                     group, group.isLikelyMeant() || !(isLabelOfSum(row) || mayBeHeader(row)));
         }
     }
@@ -128,35 +128,35 @@ final class NonPersonRowCheck {
 
     /** Whether a row could be a total. A row with the valid handle "total" qualifies. */
     private boolean mayBeSum(Row row) {
-        return people.namesPerson(row)
+        return reader.namesPerson(row)
                 ? Hint.TOTAL.is(row.cell(personColumn))
                 : !PersonCell.resemblesAddress(row.cell(personColumn));
     }
 
     private boolean isCalledTotal(Row row) {
-        return !people.namesPerson(row)
+        return !reader.namesPerson(row)
                 && mayBeSum(row)
-                && (people.isAddressless(row) ? Hint.TOTAL.is(people.name(row)) : saysTotal(row));
+                && (reader.isAddressless(row) ? Hint.TOTAL.is(reader.name(row)) : saysTotal(row));
     }
 
     private boolean isTotal(Row row) {
         boolean isFooter =
-                row.index() > named.getLast().index()
-                        && !people.isPerson(row)
-                        && row.count() + 1 < named.getFirst().count();
-        boolean isPlain = people.namesPerson(row) || isFooter || hasOnlyNumbers(row);
-        return isCalledTotal(row) || (sums.has(row) && isPlain);
+                row.index() > personRows.getLast().index()
+                        && !reader.isPerson(row)
+                        && row.count() + 1 < personRows.getFirst().count();
+        boolean isPlain = reader.namesPerson(row) || isFooter || hasOnlyNumbers(row);
+        return isCalledTotal(row) || (sums.isSumRow(row) && isPlain);
     }
 
     private boolean mayBeTotal(Row row) {
-        return people.isAddressless(row)
-                ? sums.has(row) || sums.outweighs(row) || saysTotal(row)
-                : sums.has(row) && people.readsAddressless();
+        return reader.isAddressless(row)
+                ? sums.isSumRow(row) || sums.outweighs(row) || saysTotal(row)
+                : sums.isSumRow(row) && reader.readsAddressless();
     }
 
     /** Whether a row may be a statistic: a count, an average or a figure outside the total. */
-    private boolean mayBeFigure(Row row, boolean isFooter) {
-        boolean isLabel = people.isAddressless(row) && row.count() > 1 && !hasDetails(row);
+    private boolean mayBeStatistic(Row row, boolean isFooter) {
+        boolean isLabel = reader.isAddressless(row) && row.count() > 1 && !hasDetails(row);
         boolean isOnTop = body.size() > 2 && row.equals(body.getFirst()) && mayBeTotal(body.get(1));
         return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isFigure(row));
     }
@@ -171,12 +171,12 @@ final class NonPersonRowCheck {
     }
 
     private boolean isLabelOfSum(Row row) {
-        return saysTotal(row) || (sums.has(row) && !hasTypicalName(row));
+        return saysTotal(row) || (sums.isSumRow(row) && !hasTypicalName(row));
     }
 
     private boolean isLikelyPerson(Row row) {
-        boolean isLabel = isLabelOfSum(row) && (sums.has(row) || !hasTypicalName(row));
-        return people.isAddressless(row)
+        boolean isLabel = isLabelOfSum(row) && (sums.isSumRow(row) || !hasTypicalName(row));
+        return reader.isAddressless(row)
                 && !(isLabel && (saysTotal(row) || sums.isLikelyTotal(row)))
                 && (hasDetails(row) || !(isLabel || sums.isLikelyTotal(row)));
     }
@@ -186,7 +186,7 @@ final class NonPersonRowCheck {
         boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(personColumn)).isEmpty();
         boolean isAbove =
                 header == null
-                        ? hasWords && row.index() < named.getFirst().index()
+                        ? hasWords && row.index() < personRows.getFirst().index()
                         : row.index() == 0;
         return isAbove && weights.amount(row).isEmpty();
     }
@@ -194,17 +194,17 @@ final class NonPersonRowCheck {
     /** Whether a row has only a name, in a list that has email addresses. */
     private boolean hasOnlyName(Row row) {
         return row.count() == 1
-                && people.isAddressless(row)
-                && people.namesPerson(named.getFirst());
+                && reader.isAddressless(row)
+                && reader.namesPerson(personRows.getFirst());
     }
 
     /** Headings in one list often share a word and have rows of people between them. */
     private boolean isLikelyHeading(Row row) {
         Row top = body.getFirst();
-        String name = people.name(row);
+        String name = reader.name(row);
         boolean isBetween =
-                row.index() > named.getFirst().index() && row.index() < named.getLast().index();
-        boolean isAkin = !Collections.disjoint(Cells.words(people.name(top)), Cells.words(name));
+                row.index() > personRows.getFirst().index() && row.index() < personRows.getLast().index();
+        boolean isAkin = !Collections.disjoint(Cells.words(reader.name(top)), Cells.words(name));
         return !hasTypicalName(row)
                 || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
                 || (hasOnlyName(top) && isBetween && isAkin);
@@ -212,8 +212,8 @@ final class NonPersonRowCheck {
 
     /** Whether a row's name has the same form as the other names in the list. */
     private boolean hasTypicalName(Row row) {
-        return PersonCell.isName(people.name(row))
-                || !(haveFullNames || REMARK.matcher(people.name(row)).find());
+        return PersonCell.isName(reader.name(row))
+                || !(haveFullNames || REMARK.matcher(reader.name(row)).find());
     }
 
     /** Whether a row has more than a label and numbers, such as a street. */
@@ -237,20 +237,20 @@ final class NonPersonRowCheck {
 
     private boolean isTitle(Row row) {
         String cell = row.cell(personColumn);
-        if (people.namesPerson(row)) {
+        if (reader.namesPerson(row)) {
             // "Members" above a column of handles is a valid handle too.
             return columns.of(personColumn) == Meaning.HANDLE
                     && !PersonCell.isPerson(cell)
                     && weights.amount(row).isEmpty();
         }
         boolean lacksOnlyPerson =
-                cell.isEmpty() && row.count() >= Math.max(2, named.getFirst().count() - 1);
+                cell.isEmpty() && row.count() >= Math.max(2, personRows.getFirst().count() - 1);
         return !PersonCell.resemblesAddress(cell)
                 && !PersonCell.isTypedHandle(cell)
                 && weights.amount(row).isEmpty()
                 && !lacksOnlyPerson
-                && !people.isAddressless(row)
-                && !(people.readsAddressless() && row.filled().allMatch(PersonCell::isName));
+                && !reader.isAddressless(row)
+                && !(reader.readsAddressless() && row.filled().allMatch(PersonCell::isName));
     }
 
     private boolean isNote(Row row, boolean afterGap) {
@@ -263,9 +263,9 @@ final class NonPersonRowCheck {
             return false;
         }
         // Notes include a row of units, pre-numbered blank rows and rows whose formulas give 0.
-        boolean isUnits = row.number() < named.getFirst().number() && hasOnlyUnits(row);
-        boolean isRemark = row.number() > named.getLast().number() && REMARK.matcher(text).find();
-        boolean isName = people.isAddressless(row) && PersonCell.isName(text);
+        boolean isUnits = row.number() < personRows.getFirst().number() && hasOnlyUnits(row);
+        boolean isRemark = row.number() > personRows.getLast().number() && REMARK.matcher(text).find();
+        boolean isName = reader.isAddressless(row) && PersonCell.isName(text);
         return (row.cell(personColumn).isEmpty() && (isUnits || hasOnlyNumbers(row)))
                 || (row.count() == 1 && !isName && (afterGap || isRemark));
     }

@@ -101,7 +101,7 @@ public final class PeopleList {
     }
 
     /** Asks whether a line is a different person from {@code other}, a row or a known name. */
-    public boolean isOtherPerson(ListLine line, String other, boolean isLikely) {
+    public boolean askIfOtherPerson(ListLine line, String other, boolean isLikely) {
         String id = "person-%d-%x".formatted(line.row().index(), other.hashCode());
         String label = line.row().summary() + " ≠ " + other;
         RowGroup group = new RowGroup(id, label, List.of(line.row()), isLikely);

@@ -87,7 +87,7 @@ public final class RepeatedPeople {
 
     private static boolean isSame(PeopleList list, ListLine line, ListLine other) {
         int difference = list.readsAddressless() ? difference(list, line, other) : 0;
-        return difference == 0 || !list.isOtherPerson(line, other.row().summary(), difference > 1);
+        return difference == 0 || !list.askIfOtherPerson(line, other.row().summary(), difference > 1);
     }
 
     /** Returns 0 for the same person, 1 if they may differ, and 2 if they probably differ. */
@@ -122,10 +122,10 @@ public final class RepeatedPeople {
         Handling ofOnePerson = hasWeights && !areCopies ? Handling.ADD : Handling.FIRST;
         Handling best = mayBePartners && list.readsAddressless() ? Handling.REFUSE : ofOnePerson;
         Handling taken = list.options().guess() ? best : Handling.REFUSE;
-        List<Handling> ways =
+        List<Handling> options =
                 List.of(Handling.values())
                         .subList(hasWeights ? 0 : 1, list.readsAddressless() ? 4 : 3);
-        list.ask(Questions.repeated(repeated.getFirst().get(1), ways).withAnswers(best, taken));
+        list.ask(Questions.repeated(repeated.getFirst().get(1), options).withAnswers(best, taken));
         return taken;
     }
 

@@ -22,19 +22,19 @@ import java.util.stream.Stream;
 
 /** Decides which rows of an uploaded list to skip, asking the uploader about unusual ones. */
 final class RowSelection {
-    private static final int MAX_KEYS = 20;
+    private static final int MAX_LEGEND_ROWS = 20;
 
     private final PeopleList list;
     private final ListOptions options;
-    private final BodyReader people;
+    private final BodyReader reader;
     private final Table table;
     private final ColumnMeanings meanings;
     private final Map<Integer, LeftOut> leftOut = new HashMap<>();
 
-    RowSelection(PeopleList list, BodyReader people, Table table, ColumnMeanings meanings) {
+    RowSelection(PeopleList list, BodyReader reader, Table table, ColumnMeanings meanings) {
         this.list = list;
         this.options = list.options();
-        this.people = people;
+        this.reader = reader;
         this.table = table;
         this.meanings = meanings;
     }
@@ -43,18 +43,18 @@ final class RowSelection {
      * Asks about hidden rows and further tables. Returns the body, with the columns of those tables
      * aligned.
      */
-    List<Row> byPosition() {
+    List<Row> selectByPosition() {
         List<Row> hidden = table.body().stream().filter(Row::hidden).toList();
         RowGroup ofHidden = new RowGroup("hidden", "", hidden, false);
-        if (hidden.stream().anyMatch(people::isPerson)) {
-            settle(ofHidden, false);
+        if (hidden.stream().anyMatch(reader::isPerson)) {
+            askAndApply(ofHidden, false);
         } else {
             leaveOut(ofHidden);
         }
-        Sections sections = new Sections(table, meanings, people::namesPerson, people::isPerson);
+        Sections sections = new Sections(table, meanings, reader::namesPerson, reader::isPerson);
         BitSet answered = new BitSet();
         for (RowGroup group : sections.groups()) {
-            settle(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
+            askAndApply(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
             boolean isAligned = options.guess() || options.groups().containsKey(group.id());
             group.rows().forEach(row -> answered.set(row.index(), isAligned));
         }
@@ -75,13 +75,13 @@ final class RowSelection {
     }
 
     /** Asks about rows whose formatting or status suggests a former member, once per row. */
-    void byContent(List<Row> body, List<Column> columns, LocalDate today) {
+    void selectByContent(List<Row> body, List<Column> columns, LocalDate today) {
         List<Row> rows = new ArrayList<>();
-        boolean hasBegun = body.stream().noneMatch(people::namesPerson);
+        boolean hasBegun = body.stream().noneMatch(reader::namesPerson);
         for (Row row : body) {
             boolean mayBePerson = hasBegun && row.count() > 1 && !row.has(Hint.TOTAL::isIn);
-            hasBegun |= people.namesPerson(row);
-            if (isUsed(row) && (people.isDataRow(row) || mayBePerson)) {
+            hasBegun |= reader.namesPerson(row);
+            if (isUsed(row) && (reader.isDataRow(row) || mayBePerson)) {
                 rows.add(row);
             }
         }
@@ -93,29 +93,29 @@ final class RowSelection {
             groups.addAll(
                     new StatusColumn(column, meanings.of(column.index()), rows).groups(today));
         }
-        List<Row> keys =
+        List<Row> legendRows =
                 Stream.concat(table.above().stream(), body.stream())
-                        .filter(row -> !people.namesPerson(row) && row.count() <= 2)
-                        .filter(row -> row.has(MarkedRows::isKey))
-                        .limit(MAX_KEYS)
+                        .filter(row -> !reader.namesPerson(row) && row.count() <= 2)
+                        .filter(row -> row.has(MarkedRows::isLegend))
+                        .limit(MAX_LEGEND_ROWS)
                         .toList();
         List<RowGroup> explained =
                 groups.stream()
-                        .flatMap(group -> MarkedRows.byKey(group, keys))
+                        .flatMap(group -> MarkedRows.splitByLegend(group, legendRows))
                         .sorted(Comparator.comparing(RowGroup::isLikelyMeant))
                         .toList();
         BitSet asked = new BitSet();
         for (RowGroup group : explained) {
             List<Row> open = group.rows().stream().filter(row -> !asked.get(row.index())).toList();
-            if ((!group.isLikelyMeant() || open.stream().anyMatch(people::isPerson))
+            if ((!group.isLikelyMeant() || open.stream().anyMatch(reader::isPerson))
                     && list.mayAskMore()) {
                 open.forEach(row -> asked.set(row.index(), !group.isLikelyMeant()));
-                settle(group.with(open), true);
+                askAndApply(group.with(open), true);
             }
         }
     }
 
-    void settle(RowGroup group, boolean isUsedByDefault) {
+    void askAndApply(RowGroup group, boolean isUsedByDefault) {
         if (!group.rows().isEmpty() && !list.decide(group, isUsedByDefault)) {
             leaveOut(group);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WeightCells {
     /** A weight with more decimals was probably computed. */
-    private static final int TYPED_DECIMALS = 4;
+    private static final int MAX_TYPED_DECIMALS = 4;
 
     private final Map<Row, NumberCell> numbers = new IdentityHashMap<>();
     private final int column;
@@ -30,7 +30,7 @@ final class WeightCells {
     private final String commonUnit;
     private final int decimals;
     private final Map<String, BigInteger> numerators;
-    private @Nullable DecimalMark mark;
+    private @Nullable DecimalMark decimalMark;
     private boolean isRounded;
 
     /** {@code column} is -1 if the list has no weights. */
@@ -46,24 +46,24 @@ final class WeightCells {
     }
 
     /** Adds questions about ambiguous numbers. Returns false if an answer is needed first. */
-    boolean settle(PeopleList list) {
+    boolean resolveFormat(PeopleList list) {
         List<DecimalMark> seen =
                 rows.stream().flatMap(row -> number(row).onlyMark().stream()).distinct().toList();
-        mark = list.options().decimalMark();
-        mark = mark == null && seen.size() == 1 ? seen.getFirst() : mark;
+        decimalMark = list.options().decimalMark();
+        decimalMark = decimalMark == null && seen.size() == 1 ? seen.getFirst() : decimalMark;
         Row doubtful =
                 rows.stream().filter(row -> number(row).isAmbiguous()).findFirst().orElse(null);
-        if (mark == null && doubtful != null) {
+        if (decimalMark == null && doubtful != null) {
             // Semicolon CSV implies a decimal comma. Otherwise assume a thousands separator.
             DecimalMark best =
                     list.file().separator() == ';' || doubtful.cell(column).contains(".")
                             ? DecimalMark.COMMA
                             : DecimalMark.POINT;
-            mark = list.options().guess() ? best : null;
+            decimalMark = list.options().guess() ? best : null;
             String place = list.file().format().place(doubtful.number());
             Question asked = Questions.decimalMark(place, doubtful.cell(column), number(doubtful));
-            list.ask(asked.withAnswers(best, mark));
-            if (mark == null) {
+            list.ask(asked.withAnswers(best, decimalMark));
+            if (decimalMark == null) {
                 return false;
             }
         }
@@ -88,7 +88,7 @@ final class WeightCells {
 
     private boolean isComputed(Row row) {
         BigDecimal value = exact(row).orElse(BigDecimal.ZERO);
-        return value.scale() > Math.max(decimals, TYPED_DECIMALS)
+        return value.scale() > Math.max(decimals, MAX_TYPED_DECIMALS)
                 && value.compareTo(rounded(row, value)) != 0;
     }
 
@@ -125,13 +125,13 @@ final class WeightCells {
 
     private Optional<BigDecimal> exact(Row row) {
         return number(row)
-                .value(Objects.requireNonNullElse(mark, DecimalMark.POINT))
+                .value(Objects.requireNonNullElse(decimalMark, DecimalMark.POINT))
                 .map(BigDecimal::stripTrailingZeros);
     }
 
     private BigDecimal rounded(Row row, BigDecimal value) {
         int shown = row.style(column).decimals();
-        int scale = shown < 0 || shown > 2 * TYPED_DECIMALS ? TYPED_DECIMALS : shown;
+        int scale = shown < 0 || shown > 2 * MAX_TYPED_DECIMALS ? MAX_TYPED_DECIMALS : shown;
         return value.setScale(scale, RoundingMode.HALF_UP).stripTrailingZeros();
     }
 

@@ -66,7 +66,7 @@ public class WeightImportResource {
     private static final String EXAMPLE = "handle,weight\nada,250\ncharles,100\n";
 
     private final WeightImportService imports;
-    private final ListAccess spaces;
+    private final ListAccess access;
     private final ListComparison addressless;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
@@ -76,7 +76,7 @@ public class WeightImportResource {
 
     WeightImportResource(
             WeightImportService imports,
-            ListAccess spaces,
+            ListAccess access,
             ListComparison addressless,
             IdempotencyKeys keys,
             Clock clock,
@@ -84,7 +84,7 @@ public class WeightImportResource {
             ObjectMapper json,
             SpaceKinds kinds) {
         this.imports = imports;
-        this.spaces = spaces;
+        this.access = access;
         this.addressless = addressless;
         this.keys = keys;
         this.clock = clock;
@@ -137,7 +137,7 @@ public class WeightImportResource {
             throws IOException {
         Editor editor = editor(idOrSlug);
         PeopleList list = read(editor, query, headers.getMediaType(), null, body.readAllBytes());
-        return once(
+        return runIdempotently(
                 idOrSlug,
                 key,
                 WeightImportService.lines(list, editor.space()),
@@ -155,7 +155,7 @@ public class WeightImportResource {
             throws IOException {
         List<WeightLine> lines = JsonWeights.read(body, json.reader());
         Editor editor = editor(idOrSlug);
-        return once(
+        return runIdempotently(
                 idOrSlug, key, lines, () -> imports.run(SpaceKey.parse(idOrSlug), editor, lines));
     }
 
@@ -220,7 +220,7 @@ public class WeightImportResource {
     }
 
     private Editor editor(String idOrSlug) {
-        Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
+        Editor editor = access.require(SpaceKey.parse(idOrSlug), caller.require().userId());
         kinds.policy(editor.space().kind()).require(Feature.MEMBER_WEIGHTS);
         return editor;
     }
@@ -248,7 +248,7 @@ public class WeightImportResource {
         return list;
     }
 
-    private Response once(
+    private Response runIdempotently(
             String idOrSlug,
             @Nullable String key,
             List<WeightLine> lines,

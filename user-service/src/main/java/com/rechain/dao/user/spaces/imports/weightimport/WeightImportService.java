@@ -50,15 +50,15 @@ import java.util.stream.Collectors;
 public class WeightImportService {
     private static final int BATCH = 1_000;
 
-    private final ListAccess spaces;
+    private final ListAccess access;
     private final WeightLedger ledger;
     private final Primary primary;
     private final Outbox outbox;
     private final ChangeLog log;
 
     WeightImportService(
-            ListAccess spaces, WeightLedger ledger, Primary primary, Outbox outbox, ChangeLog log) {
-        this.spaces = spaces;
+            ListAccess access, WeightLedger ledger, Primary primary, Outbox outbox, ChangeLog log) {
+        this.access = access;
         this.ledger = ledger;
         this.primary = primary;
         this.outbox = outbox;
@@ -81,7 +81,7 @@ public class WeightImportService {
     @Transactional
     ImportView run(SpaceKey key, Editor uploader, List<WeightLine> lines) {
         Instant effectiveAt = ledger.lockExisting(uploader.space().id());
-        Editor editor = spaces.requireAgain(key, uploader);
+        Editor editor = access.reauthorize(key, uploader);
         LineErrors errors = new LineErrors();
         List<Assignment> valid =
                 WeightChecks.check(
@@ -143,7 +143,7 @@ public class WeightImportService {
     @Transactional
     ImportView run(SpaceKey key, Editor uploader, PeopleList list) {
         Instant effectiveAt = ledger.lockExisting(uploader.space().id());
-        Editor editor = spaces.requireAgain(key, uploader);
+        Editor editor = access.reauthorize(key, uploader);
         List<Assignment> valid = check(editor, list);
         list.requireUsable();
         return write(editor, effectiveAt, valid, list.reasons(), list.doubts());
@@ -152,12 +152,12 @@ public class WeightImportService {
     /** Shows what a list would change. Writes nothing. */
     @Transactional
     ListPreview preview(Editor editor, PeopleList list, int limit) {
-        List<ListLine> read = list.lines();
+        List<ListLine> listLines = list.lines();
         List<Assignment> valid = check(editor, list);
         List<RowView> rows =
                 valid.stream()
                         .filter(Assignment::changes)
-                        .map(one -> view(read.get(one.index()), one))
+                        .map(one -> view(listLines.get(one.index()), one))
                         .toList();
         int decimals = list.decimals(editor.space().weightDecimals());
         Total total = total(editor.space().id());
@@ -182,7 +182,7 @@ public class WeightImportService {
                         total.people()),
                 valid.stream()
                         .filter(one -> !one.changes())
-                        .map(one -> view(read.get(one.index()), one))
+                        .map(one -> view(listLines.get(one.index()), one))
                         .toList());
     }
 
@@ -204,7 +204,7 @@ public class WeightImportService {
     }
 
     private List<Assignment> check(Editor editor, PeopleList list) {
-        List<ListLine> read = list.lines();
+        List<ListLine> listLines = list.lines();
         List<WeightLine> lines = lines(list, editor.space());
         int extraDecimals =
                 list.decimals(editor.space().weightDecimals()) - editor.space().weightDecimals();
@@ -212,7 +212,7 @@ public class WeightImportService {
                 lines,
                 members(editor, lines, extraDecimals),
                 editor,
-                (i, rule, message) -> list.refuse(read.get(i), rule, message));
+                (i, rule, message) -> list.refuse(listLines.get(i), rule, message));
     }
 
     /** Finds the members that the lines name, with weights scaled up by the extra decimals. */

@@ -30,7 +30,7 @@ import java.util.UUID;
 class MeetingLinkExchange {
 
     /** Links show the minutes until the next annual meeting has approved them. */
-    private static final Duration MINUTES_SHOWN = Duration.ofDays(400);
+    private static final Duration READ_ACCESS_AFTER_MEETING = Duration.ofDays(400);
 
     private final Cache<UUID, Status> lastSeen = Caffeine.newBuilder().maximumSize(1_000).build();
     private final LinkHolders holders;
@@ -124,7 +124,7 @@ class MeetingLinkExchange {
         }
         Instant now = clock.instant();
         Optional<Instant> over = meeting.overAt();
-        if (over.filter(at -> at.plus(MINUTES_SHOWN).isBefore(now)).isPresent()) {
+        if (over.filter(at -> at.plus(READ_ACCESS_AFTER_MEETING).isBefore(now)).isPresent()) {
             return new ExchangeOutcome.VoteOver();
         }
         BallotLinkRows.Holder holder = link.holder();

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class Register {
 
-    private static final int PAGE = 1_000;
+    private static final int PAGE_SIZE = 1_000;
     private static final String MEMBERS =
             """
             SELECT a.id, a.display_name, a.handle, a.locale, a.home_space_id IS NULL AS signs_in, %s AS weight,
@@ -57,9 +57,9 @@ class Register {
         Sql select =
                 Sql.of(MEMBERS)
                         .with(spaceId)
-                        .add(" AND m.account_id > ? ORDER BY m.account_id LIMIT ?", after, PAGE);
+                        .add(" AND m.account_id > ? ORDER BY m.account_id LIMIT ?", after, PAGE_SIZE);
         List<Entry> items = new ArrayList<>(read(select));
-        UUID next = items.size() == PAGE ? items.getLast().id() : null;
+        UUID next = items.size() == PAGE_SIZE ? items.getLast().id() : null;
         if (next == null) {
             invitees.open(spaceId).entrySet().stream()
                     .map(one -> invitee(one.getKey(), one.getValue()))

@@ -93,7 +93,7 @@ public class RegisterResource {
             @QueryParam("cursor") @Nullable String cursor) {
         Meeting meeting = guard.forOfficer(idOrSlug, meetingId);
         Register.Part part = register.pageAfter(meeting.spaceId(), Cursor.after(cursor));
-        Map<UUID, MemberDetails> kept =
+        Map<UUID, MemberDetails> detailsByPerson =
                 details.of(
                         meeting.spaceId(),
                         part.items().stream().map(RegisterView.Entry::id).toList());
@@ -105,7 +105,7 @@ public class RegisterResource {
                                 .map(one ->
                                         one.with(
                                                 issued.get(one.id()),
-                                                kept.getOrDefault(one.id(), MemberDetails.NONE),
+                                                detailsByPerson.getOrDefault(one.id(), MemberDetails.NONE),
                                                 printsLetters))
                                 .toList(),
                         part.next() == null ? null : Cursor.encode(part.next()),

@@ -26,12 +26,12 @@ class BallotLinkExchange {
         this.clock = clock;
     }
 
-    ExchangeOutcome exchange(UUID proposalId, String token, boolean orResult) {
+    ExchangeOutcome exchange(UUID proposalId, String token, boolean allowsResultOnly) {
         return switch (holders.check(proposalId, token)) {
             case ExchangeOutcome.Refusal refusal -> refusal;
             case LinkHolders.Valid link ->
                     votes.end(proposalId)
-                            .flatMap(end -> access(proposalId, end, orResult))
+                            .flatMap(end -> access(proposalId, end, allowsResultOnly))
                             .map(access -> grant(link, access))
                             .orElseGet(ExchangeOutcome.VoteOver::new);
         };
@@ -39,13 +39,13 @@ class BallotLinkExchange {
 
     private record Access(BallotGrant grant, Instant until) {}
 
-    private Optional<Access> access(UUID proposalId, VoteClient.VoteEnd end, boolean orResult) {
+    private Optional<Access> access(UUID proposalId, VoteClient.VoteEnd end, boolean allowsResultOnly) {
         Instant now = clock.instant();
         if (!end.isFinal() && now.isBefore(end.at())) {
             return Optional.of(new Access(new BallotGrant(proposalId), end.at()));
         }
         Instant until = end.at().plus(LinkHolders.RESULT_SHOWN);
-        return orResult && now.isBefore(until)
+        return allowsResultOnly && now.isBefore(until)
                 ? Optional.of(new Access(new BallotGrant(proposalId, true), until))
                 : Optional.empty();
     }

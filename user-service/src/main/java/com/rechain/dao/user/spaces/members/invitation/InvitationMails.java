@@ -59,7 +59,7 @@ public class InvitationMails implements InvitationResender {
             ORDER BY i.sent_at DESC LIMIT 1\
             """;
 
-    private static final String KEEPING =
+    private static final String RESERVING_INVITATION =
             "SELECT i.* FROM invitation i WHERE i.mailbox = ? AND %s AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL) ORDER BY i.sent_at DESC LIMIT 1"
                     .formatted(KeptMemberships.IS_KEEPING);
 
@@ -128,7 +128,7 @@ public class InvitationMails implements InvitationResender {
     /** Mails a link to a person who was invited by email address. */
     void send(Invitation invitation, String address) {
         Facts facts = facts(invitation, address);
-        links.offer(
+        links.createForAddress(
                 LinkKind.ACCEPT_INVITATION,
                 address,
                 invitation.id(),
@@ -157,12 +157,12 @@ public class InvitationMails implements InvitationResender {
 
     /** Mails a new link, because a membership stays reserved after its invitation expires. */
     private void offerKeptMembership(EmailAddress address) {
-        Sql keeping = Sql.of(KEEPING).with(address.mailbox(), address.key());
+        Sql keeping = Sql.of(RESERVING_INVITATION).with(address.mailbox(), address.key());
         primary.call(c -> keeping.first(c, InvitationRows::invitation))
                 .ifPresent(invitation -> {
                     Facts facts = factsForRequestedMail(invitation, address);
                     String to = ((Invitee.Address) invitation.invitee()).text();
-                    links.offer(
+                    links.createForAddress(
                             LinkKind.ACCEPT_INVITATION,
                             to,
                             invitation.id(),

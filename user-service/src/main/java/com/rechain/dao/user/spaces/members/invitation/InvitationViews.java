@@ -31,7 +31,7 @@ public class InvitationViews {
     }
 
     public Optional<InvitationView> find(Connection connection, UUID id) throws SQLException {
-        return Sql.of(SELECT).where("i.id = ?", id).first(connection, shown());
+        return Sql.of(SELECT).where("i.id = ?", id).first(connection, rowMapper());
     }
 
     /**
@@ -55,7 +55,7 @@ public class InvitationViews {
         if (undelivered) {
             list.where(MailProblem.CONDITION);
         }
-        return list.add(" ORDER BY i.id DESC LIMIT ?", limit).list(connection, shown());
+        return list.add(" ORDER BY i.id DESC LIMIT ?", limit).list(connection, rowMapper());
     }
 
     private void filter(Sql list, InvitationState state) {
@@ -67,7 +67,7 @@ public class InvitationViews {
         }
     }
 
-    private SqlFunction<ResultSet, InvitationView> shown() {
+    private SqlFunction<ResultSet, InvitationView> rowMapper() {
         Instant now = clock.instant();
         return row ->
                 view(

@@ -59,7 +59,7 @@ public class Invitations implements AccountClosingStep {
     }
 
     /** The lifetime of a personal invitation: {@code wanted}, extended past announced meetings. */
-    public Duration outlastingMeetings(UUID spaceId, Duration wanted) {
+    public Duration lifetimeCoveringMeetings(UUID spaceId, Duration wanted) {
         Instant now = clock.instant();
         return primary.call(c ->
                         Sql.of(KEPT_UNTIL)
@@ -127,7 +127,7 @@ public class Invitations implements AccountClosingStep {
         Duration validFor =
                 invitation.invitee().kind() == InvitationKind.LINK
                         ? before
-                        : outlastingMeetings(invitation.spaceId(), before);
+                        : lifetimeCoveringMeetings(invitation.spaceId(), before);
         Invitation again = invitation.sentAgain(clock.instant(), validFor);
         primary.call(c -> InvitationRows.renew(c, again.id(), again.sentAt(), again.expiresAt()));
         announce(again);
@@ -162,7 +162,7 @@ public class Invitations implements AccountClosingStep {
 
     /** Reserves a member's membership for an email address, and mails an invitation to it. */
     @Transactional(TxType.MANDATORY)
-    public void keepFor(
+    public void reserveFor(
             UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
         Invitation sent =
                 replace(
@@ -170,7 +170,7 @@ public class Invitations implements AccountClosingStep {
                         spaceId,
                         to,
                         offer,
-                        outlastingMeetings(spaceId, DEFAULT_LIFETIME),
+                        lifetimeCoveringMeetings(spaceId, DEFAULT_LIFETIME),
                         inviter);
         // Close it at its creation time, so no electorate counts it beside the member.
         primary.call(c ->
@@ -193,7 +193,7 @@ public class Invitations implements AccountClosingStep {
     public void end(List<UUID> ids, InvitationEnding ending) {
         for (int from = 0; from < ids.size(); from += BATCH) {
             List<UUID> batch = ids.subList(from, Math.min(ids.size(), from + BATCH));
-            links.revokeAbout(batch);
+            links.revokeBySubject(batch);
             primary.call(c -> InvitationRows.end(c, batch, ending, clock.instant()));
             UUID member = ending.answeredBy();
             if (member != null && ending.state() == InvitationState.ACCEPTED) {
@@ -204,7 +204,7 @@ public class Invitations implements AccountClosingStep {
 
     private void revokeLinks(Invitation invitation) {
         if (invitation.invitee().kind() != InvitationKind.LINK) {
-            links.revokeAbout(List.of(invitation.id()));
+            links.revokeBySubject(List.of(invitation.id()));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 @Singleton
 public class OpenLinks {
     private static final String PURPOSE = "open invitation links ";
-    private static final int HALF = 16;
+    private static final int PART_BYTES = 16;
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{43}");
 
     private final HmacSha256 proofs;
@@ -30,8 +30,8 @@ public class OpenLinks {
 
     public String token(UUID invitationId) {
         byte[] id = Ids.toBytes(invitationId);
-        byte[] token = Arrays.copyOf(id, 2 * HALF);
-        System.arraycopy(proofs.of(id), 0, token, HALF, HALF);
+        byte[] token = Arrays.copyOf(id, 2 * PART_BYTES);
+        System.arraycopy(proofs.of(id), 0, token, PART_BYTES, PART_BYTES);
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
@@ -40,7 +40,7 @@ public class OpenLinks {
         if (!FORM.matcher(token).matches()) {
             return Optional.empty();
         }
-        UUID id = Ids.fromBytes(Arrays.copyOf(Base64.getUrlDecoder().decode(token), HALF));
+        UUID id = Ids.fromBytes(Arrays.copyOf(Base64.getUrlDecoder().decode(token), PART_BYTES));
         return MessageDigest.isEqual(bytes(token(id)), bytes(token))
                 ? Optional.of(id)
                 : Optional.empty();

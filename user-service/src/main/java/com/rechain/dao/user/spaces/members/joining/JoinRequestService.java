@@ -120,34 +120,34 @@ class JoinRequestService {
 
     /** Admits a person who has asked to join. Idempotent. */
     @Transactional
-    JoinRequestOutcome admit(SpaceKey key, UUID editorId, UUID accountId, AdmitRequest how) {
+    JoinRequestOutcome admit(SpaceKey key, UUID editorId, UUID accountId, AdmitRequest request) {
         SpaceView space = spaces.findVisible(key, editorId).orElse(null);
         if (space == null) {
             return new UnknownSpace();
         }
         UUID spaceId = space.id();
         Instant now = ledger.lockExisting(spaceId);
-        if (mayNotGive(spaceId, editorId, how.givenRole())) {
+        if (mayNotGive(spaceId, editorId, request.givenRole())) {
             return new NotAllowed();
         }
-        kinds.policy(space.kind()).requireAssignable(how.givenWeight());
+        kinds.policy(space.kind()).requireAssignable(request.givenWeight());
         // Being banned or a member already ends a request too: there is nothing to decide.
         if (pending(spaceId, accountId).isEmpty()
                 || roster.find(spaceId, accountId).filter(Membership::isBanned).isPresent()) {
-            return ended(spaceId, accountId, JoinRequestState.ADMITTED)
+            return hasEndedAs(spaceId, accountId, JoinRequestState.ADMITTED)
                     ? roster.member(spaceId, accountId)
                             .<JoinRequestOutcome>map(AdmittedBefore::new)
                             .orElseGet(UnknownRequest::new)
                     : new UnknownRequest();
         }
         end(spaceId, accountId, JoinRequestState.ADMITTED, editorId, now);
-        WeightSource source = how.givenWeight() == null ? WeightSource.JOINED : WeightSource.SET;
+        WeightSource source = request.givenWeight() == null ? WeightSource.JOINED : WeightSource.SET;
         MemberView member =
                 roster.admit(
                         spaceId,
                         accountId,
-                        how.givenRole(),
-                        how.givenWeight(),
+                        request.givenRole(),
+                        request.givenWeight(),
                         new Reason(editorId, now, source));
         outbox.append(
                 MemberAdmitted.TYPE,
@@ -168,7 +168,7 @@ class JoinRequestService {
             return new NotAllowed();
         }
         if (!end(space.id(), accountId, JoinRequestState.REFUSED, editorId, now)) {
-            return ended(space.id(), accountId, JoinRequestState.REFUSED)
+            return hasEndedAs(space.id(), accountId, JoinRequestState.REFUSED)
                     ? new Ended()
                     : new UnknownRequest();
         }
@@ -190,7 +190,7 @@ class JoinRequestService {
     }
 
     /** Whether the person's last request has ended in this way. */
-    private boolean ended(UUID spaceId, UUID accountId, JoinRequestState state) {
+    private boolean hasEndedAs(UUID spaceId, UUID accountId, JoinRequestState state) {
         return primary.call(c -> JoinRequestRows.state(c, spaceId, accountId))
                 .filter(state::equals)
                 .isPresent();

@@ -80,7 +80,7 @@ public class DecidedRoles {
         if (role != SpaceRole.OWNER && memberships.isLastOwner(before)) {
             return new Outcome.LastOwner();
         }
-        changes.change(before.as(role), changes.weight(spaceId, accountId, now), reason);
+        changes.change(before.withRole(role), changes.weight(spaceId, accountId, now), reason);
         return new Outcome.Given();
     }
 }

@@ -99,9 +99,9 @@ public class MembershipResource {
             @PathParam("idOrSlug") String idOrSlug,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
         UUID me = caller.require().userId();
-        IdempotentRequest once =
+        IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(me, me, key, "POST /spaces/" + idOrSlug + "/join", null);
-        return keys.once(once, () -> joined(memberships.join(SpaceKey.parse(idOrSlug), me)));
+        return keys.once(idempotentRequest, () -> joined(memberships.join(SpaceKey.parse(idOrSlug), me)));
     }
 
     @POST

@@ -145,29 +145,29 @@ public class MembershipService {
         Instant now = ledger.lockExisting(space.id());
         Membership before = memberships.find(space.id(), accountId).orElse(null);
         Membership present = before != null && before.isActive() ? before : null;
-        SpaceRole next = role(change, present);
-        if (!mayPut(space, editorId, accountId, present, next)) {
+        SpaceRole newRole = role(change, present);
+        if (!mayPut(space, editorId, accountId, present, newRole)) {
             return new NotAllowed();
         }
         kinds.policy(space.kind()).requireAssignable(change.weight());
         if (accounts.findActive(accountId).isEmpty()) {
             return new UnknownAccount();
         }
-        if ((present == null || next != SpaceRole.MEMBER) && accounts.isAddressless(accountId)) {
+        if ((present == null || newRole != SpaceRole.MEMBER) && accounts.isAddressless(accountId)) {
             return new PutMemberOutcome.Addressless();
         }
-        if (present != null && next != SpaceRole.OWNER && memberships.isLastOwner(present)) {
+        if (present != null && newRole != SpaceRole.OWNER && memberships.isLastOwner(present)) {
             return new PutMemberOutcome.LastOwner();
         }
         Reason reason = new Reason(editorId, now, WeightSource.SET);
         if (present == null) {
-            return switch (additions.add(space.id(), accountId, next, change.weight(), reason)) {
+            return switch (additions.add(space.id(), accountId, newRole, change.weight(), reason)) {
                 case Addition.Added(MemberView member) -> new PutMemberOutcome.Added(member);
                 case Addition.Invited(var invitation) -> new PutMemberOutcome.Invited(invitation);
                 case Addition.Banned() -> new PutMemberOutcome.Banned();
             };
         }
-        changes.change(present.as(next), weight(change, present, now), reason);
+        changes.change(present.withRole(newRole), weight(change, present, now), reason);
         return new Changed(view(space.id(), accountId));
     }
 
@@ -186,11 +186,11 @@ public class MembershipService {
             UUID editorId,
             UUID accountId,
             @Nullable Membership present,
-            SpaceRole next) {
+            SpaceRole newRole) {
         SpaceRole editor = role(space.id(), editorId).orElse(null);
         // Only owners may change themselves. An admin cannot change admins anyway.
         return editor != null
-                && editor.mayChange(present == null ? null : present.role(), next)
+                && editor.mayChange(present == null ? null : present.role(), newRole)
                 && (editor == SpaceRole.OWNER || !editorId.equals(accountId));
     }
 

@@ -51,7 +51,7 @@ class Standings {
             Set<AccountInSpace> outsiders = new HashSet<>(asked);
             Set<AccountInSpace> banned = new HashSet<>();
             for (MemberRow row :
-                    about(Sql.of(MEMBERSHIPS), asked).list(connection, Standings::member)) {
+                    filterByPeople(Sql.of(MEMBERSHIPS), asked).list(connection, Standings::member)) {
                 AccountInSpace who = row.who();
                 if (row.state() == MembershipState.BANNED) {
                     banned.add(who);
@@ -87,9 +87,9 @@ class Standings {
         Sql invitations =
                 Sql.of(INVITATIONS).where("state = 'PENDING' AND expires_at > ?", clock.instant());
         Set<AccountInSpace> requesting =
-                Set.copyOf(about(requests, people).list(connection, Standings::who));
+                Set.copyOf(filterByPeople(requests, people).list(connection, Standings::who));
         Set<AccountInSpace> invited =
-                Set.copyOf(about(invitations, people).list(connection, Standings::who));
+                Set.copyOf(filterByPeople(invitations, people).list(connection, Standings::who));
         return people.stream()
                 .map(who ->
                         new StandingView(
@@ -104,7 +104,7 @@ class Standings {
     }
 
     /** Filters by account and by space separately, so it may also match other pairs. */
-    private static Sql about(Sql select, Collection<AccountInSpace> people) {
+    private static Sql filterByPeople(Sql select, Collection<AccountInSpace> people) {
         Object[] accounts = ids(people, AccountInSpace::accountId);
         Object[] spaces = ids(people, AccountInSpace::spaceId);
         return select.where("account_id IN " + Sql.marks(accounts.length), accounts)

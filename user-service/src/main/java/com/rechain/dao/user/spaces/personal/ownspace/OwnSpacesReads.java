@@ -47,11 +47,11 @@ class OwnSpacesReads {
     private static final String ID = "SELECT id FROM space WHERE slug = ?";
 
     private final ReplicaReads reads;
-    private final PrimaryFirstReads newest;
+    private final PrimaryFirstReads primaryFirst;
     private final SpaceKinds kinds;
 
-    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads newest, SpaceKinds kinds) {
-        this.newest = newest;
+    OwnSpacesReads(ReplicaReads reads, PrimaryFirstReads primaryFirst, SpaceKinds kinds) {
+        this.primaryFirst = primaryFirst;
         this.reads = reads;
         this.kinds = kinds;
     }
@@ -67,14 +67,14 @@ class OwnSpacesReads {
         return Page.of(rows, limit, row -> Cursor.encode(row.space().id()));
     }
 
-    Versioned<Optional<UUID>> idOf(String slug, long required) {
-        return reads.read(required, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
+    Versioned<Optional<UUID>> idOf(String slug, long minVersion) {
+        return reads.read(minVersion, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
     }
 
     /** Reads the overview of any space, even a private one. The caller checks access. */
-    Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long required) {
+    Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long minVersion) {
         return reads.read(
-                required,
+                minVersion,
                 c -> {
                     Optional<SpaceView> space = Sql.of(SPACE).with(id).first(c, SpaceReads::view);
                     return space.isEmpty()
@@ -90,13 +90,13 @@ class OwnSpacesReads {
                 });
     }
 
-    Versioned<Optional<OwnMembership>> membership(UUID spaceId, UUID accountId, long required) {
-        return reads.read(required, c -> membership(c, spaceId, accountId));
+    Versioned<Optional<OwnMembership>> membership(UUID spaceId, UUID accountId, long minVersion) {
+        return reads.read(minVersion, c -> membership(c, spaceId, accountId));
     }
 
     /** Reads the primary first, so that a removal takes effect immediately. */
     Optional<OwnMembership> currentMembership(UUID spaceId, UUID accountId) {
-        return newest.read(c -> membership(c, spaceId, accountId));
+        return primaryFirst.read(c -> membership(c, spaceId, accountId));
     }
 
     private static Optional<OwnMembership> membership(

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 class SpaceOverviews {
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final long MAX_BYTES = 16L << 20;
-    private static final int BYTES = 128;
+    private static final int ENTRY_BYTES = 128;
 
     private final TieredCache<String, UUID> slugs;
     private final TieredCache<UUID, Shared> spaces;
@@ -84,7 +84,7 @@ class SpaceOverviews {
                         withCachePolicy(
                                 CacheSpec.<String, UUID>named("space-slugs")
                                         .keyedBy("a slug", slug -> slug)
-                                        .holding("the id of its space", BYTES)
+                                        .holding("the id of its space", ENTRY_BYTES)
                                         .taggedBy(slug -> List.of(Tags.of("space", slug)))
                                         .loadedBy(reads::idOf)));
         spaces =
@@ -102,13 +102,13 @@ class SpaceOverviews {
                         withCachePolicy(
                                 CacheSpec.<MemberKey, OwnMembership>named("own-memberships")
                                         .keyedBy("a space's id and a user's id", MemberKey::parse)
-                                        .holding("the member's role and weight", BYTES)
+                                        .holding("the member's role and weight", ENTRY_BYTES)
                                         .taggedBy(MemberKey::tags)
-                                        .loadedBy((key, required) ->
+                                        .loadedBy((key, minVersion) ->
                                                 reads.membership(
                                                         key.spaceId(),
                                                         key.accountId(),
-                                                        required))));
+                                                        minVersion))));
     }
 
     private static <K, V> CacheSpec<K, V> withCachePolicy(CacheSpec.Builder<K, V> cache) {
@@ -123,32 +123,32 @@ class SpaceOverviews {
     /** A {@link SpaceOverview} as JSON; empty if the viewer may not see the space. */
     Optional<PreparedResponse> find(SpaceKey key, Optional<UUID> viewer) {
         return freshness.fromCache(
-                required -> idOf(key, required).flatMap(id -> find(id, viewer, required)));
+                minVersion -> idOf(key, minVersion).flatMap(id -> find(id, viewer, minVersion)));
     }
 
-    private Optional<UUID> idOf(SpaceKey key, long required) {
+    private Optional<UUID> idOf(SpaceKey key, long minVersion) {
         return switch (key) {
             case SpaceKey.ById(UUID id) -> Optional.of(id);
-            case SpaceKey.BySlug(String slug) -> slugs.get(slug, required).find();
+            case SpaceKey.BySlug(String slug) -> slugs.get(slug, minVersion).find();
             case SpaceKey.Invalid() -> Optional.empty();
         };
     }
 
-    private Optional<PreparedResponse> find(UUID id, Optional<UUID> viewer, long required) {
-        return spaces.get(id, required)
+    private Optional<PreparedResponse> find(UUID id, Optional<UUID> viewer, long minVersion) {
+        return spaces.get(id, minVersion)
                 .find()
                 .flatMap(space -> {
                     Optional<OwnMembership> own =
-                            viewer.flatMap(account -> membership(id, account, required));
+                            viewer.flatMap(account -> membership(id, account, minVersion));
                     return space.isPrivate() && own.isEmpty()
                             ? Optional.empty()
                             : Optional.of(response(id, space, own));
                 });
     }
 
-    private Optional<OwnMembership> membership(UUID spaceId, UUID accountId, long required) {
+    private Optional<OwnMembership> membership(UUID spaceId, UUID accountId, long minVersion) {
         if (changes.isCacheUsable()) {
-            return members.get(new MemberKey(spaceId, accountId), required).find();
+            return members.get(new MemberKey(spaceId, accountId), minVersion).find();
         }
         return reads.currentMembership(spaceId, accountId);
     }
@@ -164,8 +164,8 @@ class SpaceOverviews {
         return PreparedResponse.plain(PreparedResponse.FOREVER, id, Etags.of(whole), whole);
     }
 
-    private Versioned<Optional<Shared>> load(UUID id, long required) {
-        Versioned<Optional<SpaceOverview>> found = reads.withoutMembership(id, required);
+    private Versioned<Optional<Shared>> load(UUID id, long minVersion) {
+        Versioned<Optional<SpaceOverview>> found = reads.withoutMembership(id, minVersion);
         return new Versioned<>(
                 found.version(),
                 found.value()

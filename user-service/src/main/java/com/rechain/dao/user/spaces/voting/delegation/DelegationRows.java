@@ -124,10 +124,10 @@ public final class DelegationRows {
                 .list(connection, row -> Columns.id(row, "delegator_id"));
     }
 
-    private static Sql within(String which, UUID spaceId, Occasion occasion, Instant at) {
+    private static Sql within(String conditionTemplate, UUID spaceId, Occasion occasion, Instant at) {
         List<Scope> scopes = occasion.scopes();
-        String sqlOfThese = LIVE.formatted(which.formatted(placeholders(scopes))) + ORDER;
-        Sql sql = Sql.of(sqlOfThese).with(at).with(spaceId).with(at);
+        String query = LIVE.formatted(conditionTemplate.formatted(placeholders(scopes))) + ORDER;
+        Sql sql = Sql.of(query).with(at).with(spaceId).with(at);
         scopes.forEach(scope -> sql.with(scope.text()));
         return sql;
     }

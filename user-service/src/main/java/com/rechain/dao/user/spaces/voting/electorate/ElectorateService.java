@@ -45,7 +45,7 @@ public class ElectorateService {
             ORDER BY c.account_id\
             """;
 
-    private static final String ABOUT =
+    private static final String SCALE_AND_DELEGATIONS =
             """
             SELECT scale.weight_decimals, scale.weight_unit, EXISTS (SELECT 1 FROM delegation_set d WHERE d.space_id = roster.space_id)
             FROM roster LEFT JOIN weight_scale scale ON scale.space_id = roster.space_id AND scale.effective_at <= ?
@@ -110,7 +110,7 @@ public class ElectorateService {
         List<Entry> voters = scanned.stream().filter(entry -> !entry.weight().isZero()).toList();
         UUID next = scanned.size() < limit ? null : scanned.getLast().userId();
         return primary.call(c ->
-                        Sql.of(ABOUT)
+                        Sql.of(SCALE_AND_DELEGATIONS)
                                 .with(at, spaceId)
                                 .first(
                                         c,

@@ -46,8 +46,8 @@ class TotpCodesTest {
 
     @Test
     void theCodeOfAStepIsKnownLater() {
-        assertThat(TotpCodes.isOf(SECRET, 1_111_111_109L / 30, " 081 804 ")).isTrue();
-        assertThat(TotpCodes.isOf(SECRET, 1_111_111_109L / 30 + 1, "081804")).isFalse();
+        assertThat(TotpCodes.isCodeOfStep(SECRET, 1_111_111_109L / 30, " 081 804 ")).isTrue();
+        assertThat(TotpCodes.isCodeOfStep(SECRET, 1_111_111_109L / 30 + 1, "081804")).isFalse();
     }
 
     @Test

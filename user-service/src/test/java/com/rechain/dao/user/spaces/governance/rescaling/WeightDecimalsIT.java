@@ -259,7 +259,7 @@ class WeightDecimalsIT {
         Future<ValidatableResponse> changed =
                 QuarkusTransaction.requiringNew()
                         .call(() -> {
-                            lists.requireAgain(key, reader);
+                            lists.reauthorize(key, reader);
                             var change =
                                     untilItWaitsForALock(() -> change(Map.of("weightDecimals", 2)));
                             invitations.send(

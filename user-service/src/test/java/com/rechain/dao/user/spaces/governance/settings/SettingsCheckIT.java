@@ -55,7 +55,7 @@ class SettingsCheckIT {
         return QuarkusTransaction.requiringNew()
                 .call(() -> {
                     long before = rowsRead();
-                    assertThat(check.refuse(space, wanted)).isEmpty();
+                    assertThat(check.findProblem(space, wanted)).isEmpty();
                     return rowsRead() - before;
                 });
     }

@@ -148,7 +148,7 @@ class ListedPeopleTest {
     void theLimitsAreNamed() {
         assertThat(read(rows(AddresslessMembers.MAX_SHARING + 2, "d@x.org")))
                 .containsOnlyOnce("shared-often");
-        assertThat(read(rows(ListedPeople.MAX_LINES + 1, "-"))).containsOnlyOnce("next-list");
+        assertThat(read(rows(ListedPeople.MAX_NEW_MEMBERS + 1, "-"))).containsOnlyOnce("next-list");
     }
 
     private static String[] rows(int count, String address) {

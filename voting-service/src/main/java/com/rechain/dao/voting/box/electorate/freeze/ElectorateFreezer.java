@@ -118,7 +118,7 @@ public class ElectorateFreezer {
                             () -> freeze(lease, box, weights));
         } catch (LeaseLostException e) {
             LOG.warn(e.getMessage());
-            count("lost");
+            countOutcome("lost");
         } catch (RuntimeException e) {
             logFailure(lease, e);
             releaseLease(lease, backoff.after(lease.attempts()), null);
@@ -138,7 +138,7 @@ public class ElectorateFreezer {
             switch (weights.recover(box, e, clock.instant())) {
                 case Recovery.Cancel(Failure failure) -> cancel(lease, box, failure);
                 case Recovery.Wait(Duration delay, WaitingFor reason) -> {
-                    count("waiting");
+                    countOutcome("waiting");
                     releaseLease(lease, delay, reason);
                 }
                 case Recovery.Retry(Duration delay, WaitingFor reason) -> {
@@ -170,17 +170,17 @@ public class ElectorateFreezer {
 
     private void announceChange(Box box, String outcome) {
         invalidations.now(List.of(VoteChanges.tag(box.proposalId())));
-        count(outcome);
+        countOutcome(outcome);
     }
 
     private void logFailure(Lease lease, RuntimeException cause) {
         LOG.warnf(
                 "Failed to freeze the electorate of proposal %s; will retry: %s",
                 lease.proposalId(), cause.toString());
-        count("failed");
+        countOutcome("failed");
     }
 
-    private void count(String outcome) {
+    private void countOutcome(String outcome) {
         metrics.counter("dao.electorates", "outcome", outcome).increment();
     }
 }

@@ -62,7 +62,7 @@ final class ElectorateTotals {
         return tree.size();
     }
 
-    long proxies() {
+    long votersWithoutOwnWeight() {
         return proxies;
     }
 

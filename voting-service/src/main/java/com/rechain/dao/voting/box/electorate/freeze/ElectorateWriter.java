@@ -173,7 +173,7 @@ final class ElectorateWriter implements ElectorateSink {
         }
         ElectorateReady ready = ElectorateReady.of(lease, totals, source.scale(), now);
         VoteRecord record =
-                ready.logRecord(source.invitees().size()).with("proxies", totals.proxies());
+                ready.logRecord(source.invitees().size()).with("proxies", totals.votersWithoutOwnWeight());
         writes.finish(
                 connection ->
                         FrozenEntryRows.markReady(connection, lease, totals, source.scale(), now),
@@ -197,7 +197,7 @@ final class ElectorateWriter implements ElectorateSink {
             FrozenFlowRows.markDelegated(connection, proposalId);
         }
         if (!source.invitees().isEmpty()) {
-            FrozenInviteeRows.mark(connection, proposalId);
+            FrozenInviteeRows.markHasInvitees(connection, proposalId);
         }
         if (!BoxRows.begin(connection, proposalId, votersListed)) {
             throw new LeaseLostException(proposalId);

@@ -76,7 +76,7 @@ final class FrozenEntryRows {
                 Sql.of(READY)
                         .with(totals.voters(), totals.totalWeight().toString(), totals.merkleRoot())
                         .with(now, scale.decimals(), scale.unit())
-                        .with(totals.proxies(), lease.proposalId(), lease.owner())
+                        .with(totals.votersWithoutOwnWeight(), lease.proposalId(), lease.owner())
                         .update(connection);
         if (changed != 1) {
             throw new LeaseLostException(lease.proposalId());

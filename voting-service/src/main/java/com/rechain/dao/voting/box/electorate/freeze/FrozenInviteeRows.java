@@ -40,7 +40,7 @@ final class FrozenInviteeRows {
         return Sql.of(CLEAR).with(proposalId, limit).update(connection);
     }
 
-    static void mark(Connection connection, UUID proposalId) throws SQLException {
+    static void markHasInvitees(Connection connection, UUID proposalId) throws SQLException {
         Sql.of(MARK).with(proposalId).update(connection);
     }
 }

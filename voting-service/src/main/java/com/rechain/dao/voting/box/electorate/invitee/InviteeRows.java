@@ -45,7 +45,7 @@ public final class InviteeRows {
             GROUP BY invitee.invitee_id ORDER BY invitee.invitee_id LIMIT ?\
             """;
     // Locks the box: an admission after the close would contradict the logged attendance.
-    private static final String HOLD_BOX =
+    private static final String LOCK_BOX_SHARED =
             "SELECT proposal_id FROM box FORCE INDEX (PRIMARY) WHERE proposal_id = ? AND state IN ('OPEN', 'AWAITING_PAPER') LOCK IN SHARE MODE";
     private static final String LOCK =
             """
@@ -53,7 +53,7 @@ public final class InviteeRows {
             WHERE proposal_id = ? AND invitee_id = ? FOR UPDATE\
             """;
     // The primary key rejects an account that is already in the electorate.
-    private static final String ENTER =
+    private static final String INSERT_ENTRY =
             "INSERT IGNORE INTO electorate_entry (proposal_id, voter_id, own_weight, leaf_hash) VALUES (?, ?, ?, ?)";
     private static final String CLAIM =
             "UPDATE electorate_invitee SET voter_id = ? WHERE proposal_id = ? AND invitee_id = ?";
@@ -77,7 +77,7 @@ public final class InviteeRows {
     static List<Invitee> byInvitations(
             Connection connection, List<PeopleApi.JoinedSpace> accepted, Instant now)
             throws SQLException {
-        String marks = Sql.marks(accepted.size());
+        String placeholders = Sql.marks(accepted.size());
         Set<UUID> readdressed =
                 accepted.stream()
                         .filter(one -> Boolean.TRUE.equals(one.readdressed()))
@@ -86,10 +86,10 @@ public final class InviteeRows {
         return Sql.of(BY_INVITATIONS)
                 .with(now)
                 .add(
-                        " AND box.space_id IN " + marks,
+                        " AND box.space_id IN " + placeholders,
                         accepted.stream().map(PeopleApi.JoinedSpace::spaceId).toArray())
                 .add(
-                        " AND invitee.invitation_id IN " + marks,
+                        " AND invitee.invitation_id IN " + placeholders,
                         accepted.stream().map(PeopleApi.JoinedSpace::invitationId).toArray())
                 .list(
                         connection,
@@ -132,7 +132,7 @@ public final class InviteeRows {
      */
     static boolean claim(Connection connection, Invitee invitee, UUID voterId) throws SQLException {
         UUID proposalId = invitee.proposalId();
-        if (Sql.of(HOLD_BOX).with(proposalId).ids(connection).isEmpty()) {
+        if (Sql.of(LOCK_BOX_SHARED).with(proposalId).ids(connection).isEmpty()) {
             return false;
         }
         List<Locked> rows =
@@ -146,7 +146,7 @@ public final class InviteeRows {
         }
         BigInteger weight = rows.getFirst().weight();
         byte[] leaf = Voter.invitee(invitee.id(), weight).leafHash();
-        if (Sql.of(ENTER).with(proposalId, voterId, weight, leaf).update(connection) == 0) {
+        if (Sql.of(INSERT_ENTRY).with(proposalId, voterId, weight, leaf).update(connection) == 0) {
             return false;
         }
         Sql.of(CLAIM).with(voterId, proposalId, invitee.id()).update(connection);

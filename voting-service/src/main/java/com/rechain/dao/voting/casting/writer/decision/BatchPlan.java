@@ -136,23 +136,23 @@ public final class BatchPlan {
     /** Takes a voter's weight back from their delegates, whether or not those have voted. */
     private void takeBackDelegatedWeight(SubmittedBallot cast) {
         overrides
-                .take(cast.key())
+                .takeBack(cast.key())
                 .forEach((target, amount) -> {
-                    weights.computeIfPresent(target, (_, had) -> had.subtract(amount));
+                    weights.computeIfPresent(target, (_, weight) -> weight.subtract(amount));
                     CurrentBallot ballot = ballots.get(target);
                     if (ballot != null) {
-                        reweigh(cast, target, ballot, ballot.weight().subtract(amount));
+                        changeWeight(cast, target, ballot, ballot.weight().subtract(amount));
                     }
                 });
     }
 
-    private void reweigh(
+    private void changeWeight(
             SubmittedBallot cast, BallotKey target, CurrentBallot ballot, BigInteger newWeight) {
         CurrentBallot lighter = ballot.withWeight(newWeight);
         ballots.put(target, lighter);
         counters.subtract(cast.box(), ballot);
         counters.add(cast.box(), lighter);
-        overrides.reweighted(
+        overrides.addReweighted(
                 new BallotReweighted(
                         target,
                         cast.voterId(),

@@ -28,7 +28,7 @@ public final class DelegationOverrides {
     }
 
     /** Ends the live flows of a voter; returns how much weight each delegate loses. */
-    Map<BallotKey, BigInteger> take(BallotKey voter) {
+    Map<BallotKey, BigInteger> takeBack(BallotKey voter) {
         Map<BallotKey, BigInteger> taken = new TreeMap<>();
         for (LiveFlow flow : liveFlows.getOrDefault(voter, List.of())) {
             if (flows.putIfAbsent(flow.key(), voter.voterId()) == null) {
@@ -39,7 +39,7 @@ public final class DelegationOverrides {
         return taken;
     }
 
-    void reweighted(BallotReweighted ballot) {
+    void addReweighted(BallotReweighted ballot) {
         ballots.add(ballot);
     }
 

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class BallotDeadlines {
     private final Queue<QueuedBallot> waiting = new ConcurrentLinkedQueue<>();
-    private final Duration limit;
+    private final Duration timeout;
     private final Thread thread;
     private volatile boolean stopping;
 
-    BallotDeadlines(Duration limit) {
-        this.limit = limit;
+    BallotDeadlines(Duration timeout) {
+        this.timeout = timeout;
         this.thread = Thread.ofPlatform().daemon().name("ballot-deadlines").unstarted(this::run);
     }
 
@@ -44,7 +44,7 @@ final class BallotDeadlines {
                 oldest.expire();
             } else {
                 // A ballot that arrives during this sleep cannot expire before the wake-up.
-                LockSupport.parkNanos(this, oldest == null ? limit.toNanos() : oldest.nanosLeft());
+                LockSupport.parkNanos(this, oldest == null ? timeout.toNanos() : oldest.nanosLeft());
             }
         }
     }

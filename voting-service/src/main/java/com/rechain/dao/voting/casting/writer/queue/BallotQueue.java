@@ -19,7 +19,7 @@ final class BallotQueue {
     private final BatchWriter writer;
     private final WriterMetrics metrics;
     private final BallotWriterConfig config;
-    private final Company company = new Company();
+    private final Company batchingPolicy = new Company();
     private final Thread thread;
     private volatile boolean stopping;
 
@@ -82,13 +82,13 @@ final class BallotQueue {
         List<QueuedBallot> batch = new ArrayList<>(config.batch());
         batch.add(first);
         long began = System.nanoTime();
-        boolean waits = !stopping && company.shouldWait(began);
-        long linger = config.linger().toNanos();
-        long maxWait = waits ? config.companyWait().toNanos() - first.waitedNanos() : 0;
+        boolean waits = !stopping && batchingPolicy.shouldWait(began);
+        long lingerNanos = config.linger().toNanos();
+        long maxWaitNanos = waits ? config.companyWait().toNanos() - first.waitedNanos() : 0;
         queue.drainTo(batch, config.batch() - 1);
         while (batch.size() < config.batch()) {
             long age = System.nanoTime() - began;
-            long wait = Math.max(linger - age, Company.nextWait(batch.size(), age, maxWait));
+            long wait = Math.max(lingerNanos - age, Company.nextWait(batch.size(), age, maxWaitNanos));
             QueuedBallot next = queue.poll(wait, TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;
@@ -96,7 +96,7 @@ final class BallotQueue {
             batch.add(next);
             queue.drainTo(batch, config.batch() - batch.size());
         }
-        company.recordBatch(batch.size(), waits, System.nanoTime());
+        batchingPolicy.recordBatch(batch.size(), waits, System.nanoTime());
         return batch;
     }
 

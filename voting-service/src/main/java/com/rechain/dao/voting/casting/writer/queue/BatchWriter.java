@@ -18,7 +18,7 @@ import org.jboss.logging.Logger;
  */
 final class BatchWriter {
     private static final Logger LOG = Logger.getLogger(BatchWriter.class);
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final long PAUSE_MILLIS = 20;
 
     private final BatchStore store;
@@ -60,19 +60,19 @@ final class BatchWriter {
                 yield false;
             }
             case CONFLICT ->
-                    attempt < TRIES
+                    attempt < MAX_ATTEMPTS
                             ? write(batch, attempt + 1)
-                            : halve(batch, failure, new CastOutcome.Overloaded());
+                            : writeInHalves(batch, failure, new CastOutcome.Overloaded());
             case DUPLICATE ->
-                    attempt < TRIES
+                    attempt < MAX_ATTEMPTS
                             ? write(batch, attempt + 1)
-                            : halve(batch, failure, new CastOutcome.Failed());
-            case NOT_WRITABLE -> halve(batch, failure, new CastOutcome.Failed());
+                            : writeInHalves(batch, failure, new CastOutcome.Failed());
+            case NOT_WRITABLE -> writeInHalves(batch, failure, new CastOutcome.Failed());
         };
     }
 
     /** Writes the first half first, so that the ballots of one voter keep their order. */
-    private boolean halve(List<QueuedBallot> batch, Exception failure, CastOutcome outcomeIfAlone) {
+    private boolean writeInHalves(List<QueuedBallot> batch, Exception failure, CastOutcome outcomeIfAlone) {
         if (batch.size() == 1) {
             LOG.errorf(
                     failure,
@@ -88,7 +88,7 @@ final class BatchWriter {
 
     /** Retries only single ballots; a larger part is split at once, because others are waiting. */
     private boolean writePart(List<QueuedBallot> part) {
-        return write(part, part.size() == 1 ? 1 : TRIES);
+        return write(part, part.size() == 1 ? 1 : MAX_ATTEMPTS);
     }
 
     /** Looks up the outcome of a lost commit until the deadline of the last ballot has passed. */

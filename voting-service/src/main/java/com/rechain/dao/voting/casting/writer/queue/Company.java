@@ -14,19 +14,19 @@ final class Company {
     /**
      * Ballots count as frequent if {@link #TARGET_BATCH_SIZE} of them were taken within this time.
      */
-    private static final long FREQUENCY_WINDOW = Duration.ofMillis(500).toNanos();
+    private static final long FREQUENCY_WINDOW_NANOS = Duration.ofMillis(500).toNanos();
 
     /** A batch with enough ballots stops waiting after a gap of this length. */
-    private static final long GAP = Duration.ofMillis(5).toNanos();
+    private static final long GAP_NANOS = Duration.ofMillis(5).toNanos();
 
-    private static final long MAX_BURST_WAIT = Duration.ofMillis(30).toNanos();
+    private static final long MAX_BURST_WAIT_NANOS = Duration.ofMillis(30).toNanos();
 
     private static final int MAX_FUTILE_WAITS = 4;
-    private static final int MIN_BACKOFF = 8;
-    private static final int MAX_BACKOFF = 512;
+    private static final int MIN_BACKOFF_BATCHES = 8;
+    private static final int MAX_BACKOFF_BATCHES = 512;
 
-    private final long[] takenAt = new long[TARGET_BATCH_SIZE];
-    private long taken;
+    private final long[] recentBallotNanos = new long[TARGET_BATCH_SIZE];
+    private long ballotsSeen;
     private int futileWaits;
     private int backoffBatches;
     private int batchesToSkip;
@@ -34,8 +34,8 @@ final class Company {
     /** Whether the first ballot of a batch should wait. */
     boolean shouldWait(long now) {
         return batchesToSkip == 0
-                && taken >= TARGET_BATCH_SIZE
-                && now - takenAt[(int) (taken % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW;
+                && ballotsSeen >= TARGET_BATCH_SIZE
+                && now - recentBallotNanos[(int) (ballotsSeen % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW_NANOS;
     }
 
     /**
@@ -47,7 +47,7 @@ final class Company {
     static long nextWait(int ballots, long age, long maxAge) {
         return ballots < TARGET_BATCH_SIZE
                 ? maxAge - age
-                : Math.min(GAP, Math.min(maxAge, MAX_BURST_WAIT) - age);
+                : Math.min(GAP_NANOS, Math.min(maxAge, MAX_BURST_WAIT_NANOS) - age);
     }
 
     /**
@@ -57,7 +57,7 @@ final class Company {
      */
     void recordBatch(int ballots, boolean hasWaited, long now) {
         for (int i = 0; i < Math.min(ballots, TARGET_BATCH_SIZE); i++) {
-            takenAt[(int) (taken++ % TARGET_BATCH_SIZE)] = now;
+            recentBallotNanos[(int) (ballotsSeen++ % TARGET_BATCH_SIZE)] = now;
         }
         if (ballots > 1) {
             futileWaits = 0;
@@ -66,7 +66,7 @@ final class Company {
         } else if (!hasWaited) {
             batchesToSkip = Math.max(0, batchesToSkip - 1);
         } else if (++futileWaits >= MAX_FUTILE_WAITS) {
-            backoffBatches = Math.clamp(2L * backoffBatches, MIN_BACKOFF, MAX_BACKOFF);
+            backoffBatches = Math.clamp(2L * backoffBatches, MIN_BACKOFF_BATCHES, MAX_BACKOFF_BATCHES);
             batchesToSkip = backoffBatches;
         }
     }

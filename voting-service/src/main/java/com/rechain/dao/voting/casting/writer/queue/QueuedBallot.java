@@ -16,15 +16,15 @@ final class QueuedBallot {
     private final SubmittedBallot cast;
     private final TraceStep step;
     private final long queuedAt;
-    private final long deadline;
+    private final long deadlineNanos;
     private final CompletableFuture<CastResponse> response = new CompletableFuture<>();
     private final AtomicBoolean taken = new AtomicBoolean();
 
-    QueuedBallot(SubmittedBallot cast, Duration limit, TraceStep step) {
+    QueuedBallot(SubmittedBallot cast, Duration timeout, TraceStep step) {
         this.cast = cast;
         this.step = step;
         queuedAt = System.nanoTime();
-        deadline = queuedAt + limit.toNanos();
+        deadlineNanos = queuedAt + timeout.toNanos();
     }
 
     SubmittedBallot cast() {
@@ -45,7 +45,7 @@ final class QueuedBallot {
     }
 
     long nanosLeft() {
-        return deadline - System.nanoTime();
+        return deadlineNanos - System.nanoTime();
     }
 
     /**

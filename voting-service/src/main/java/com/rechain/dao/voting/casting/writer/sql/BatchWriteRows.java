@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes a decided batch of ballots in one round trip, with one statement per kind of row. */
 final class BatchWriteRows {
-    private static final String REVISION =
+    private static final String INSERT_REVISION =
             "INSERT INTO ballot_revision (proposal_id, voter_id, revision, choice, weight, reason, nonce, ballot_hash, cast_at, receipt, address, signature) VALUES ";
-    private static final String BALLOT =
+    private static final String INSERT_BALLOT =
             "INSERT INTO ballot (proposal_id, voter_id, revision, choice, weight, reason_hash, ballot_hash, cast_at) VALUES ";
 
     // Replaces ballots with an upsert, so that one statement handles many. cast_at is kept: lists
@@ -49,17 +49,17 @@ final class BatchWriteRows {
     // A separate statement, so that ballots without a proxy do not pay for it. It also updates
     // cast_at, by which the count finds paper ballots. That disturbs no paging, because a meeting's
     // ballots are not listed before its result.
-    private static final String SENDER =
+    private static final String UPDATE_SENDER =
             "UPDATE ballot SET cast_by = ?, cast_at = ? WHERE proposal_id = ? AND voter_id = ?";
 
     /** An upsert counts 2 for a row that it updated, and 1 for a row that it inserted. */
-    private static final int REPLACED = 2;
+    private static final int AFFECTED_PER_UPDATE = 2;
 
-    private static final String COUNT =
+    private static final String INSERT_COUNTER =
             "INSERT INTO tally_counter (proposal_id, choice, shard, weight, ballots) VALUES ";
     private static final String ADDING =
             " ON DUPLICATE KEY UPDATE weight = weight + VALUES(weight), ballots = ballots + VALUES(ballots)";
-    private static final String KEY =
+    private static final String INSERT_IDEMPOTENCY_KEY =
             "INSERT INTO idempotency_key (scope_id, caller_id, request_key, request_hash, status, body, created_at) VALUES ";
 
     private BatchWriteRows() {}
@@ -68,12 +68,12 @@ final class BatchWriteRows {
             throws SQLException {
         List<Sql> statements = new ArrayList<>();
         List<Receipt> replacements = receipts(plan.currents(), current -> current.replaces() > 0);
-        add(statements, REVISION, plan.recorded(), BatchWriteRows::revision, "");
-        int replacing = statements.size();
-        add(statements, BALLOT, replacements, BatchWriteRows::ballot, REPLACING);
+        add(statements, INSERT_REVISION, plan.recorded(), BatchWriteRows::revision, "");
+        int replaceStatementIndex = statements.size();
+        add(statements, INSERT_BALLOT, replacements, BatchWriteRows::ballot, REPLACING);
         add(
                 statements,
-                BALLOT,
+                INSERT_BALLOT,
                 receipts(plan.currents(), current -> current.replaces() == 0),
                 BatchWriteRows::ballot,
                 "");
@@ -82,17 +82,17 @@ final class BatchWriteRows {
         List<Sql> last = consequences(plan, shard, now);
         // Delegated weight is taken back (overrides) only after the ballots are written. Counters
         // go last, because all writers contend for their locks.
-        boolean isSplit = !plan.overrides().flows().isEmpty();
+        boolean hasOverrides = !plan.overrides().flows().isEmpty();
         int[] affected =
                 send(
                         connection,
-                        isSplit
+                        hasOverrides
                                 ? statements
                                 : Stream.concat(statements.stream(), last.stream()).toList());
-        if (!replacements.isEmpty() && affected[replacing] != REPLACED * replacements.size()) {
+        if (!replacements.isEmpty() && affected[replaceStatementIndex] != AFFECTED_PER_UPDATE * replacements.size()) {
             throw new SQLException("a ballot was missing although its voter's entry was locked");
         }
-        if (isSplit) {
+        if (hasOverrides) {
             OverrideRows.write(connection, plan.overrides());
             send(connection, last);
         }
@@ -104,7 +104,7 @@ final class BatchWriteRows {
         if (!plan.recorded().isEmpty()) {
             add(
                     statements,
-                    COUNT,
+                    INSERT_COUNTER,
                     plan.counters().entrySet(),
                     change -> counter(change.getKey(), shard, change.getValue()),
                     ADDING);
@@ -114,7 +114,7 @@ final class BatchWriteRows {
             }
             statements.add(LogQueueRows.adding(logEntries(plan.recorded())));
         }
-        add(statements, KEY, plan.used(), used -> key(used, now), "");
+        add(statements, INSERT_IDEMPOTENCY_KEY, plan.used(), used -> key(used, now), "");
         return statements;
     }
 
@@ -174,7 +174,7 @@ final class BatchWriteRows {
     }
 
     private static Sql sender(Receipt receipt) {
-        return Sql.of(SENDER)
+        return Sql.of(UPDATE_SENDER)
                 .with(receipt.castBy(), receipt.castAt(), receipt.proposalId(), receipt.voterId());
     }
 

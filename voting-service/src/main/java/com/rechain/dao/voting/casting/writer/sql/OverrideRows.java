@@ -74,7 +74,7 @@ final class OverrideRows {
             for (int i = 0; i < numbers.size(); i++) {
                 update.setInt(3 + i, numbers.get(i));
             }
-            requireEach(update.executeUpdate(), numbers.size());
+            requireRowCount(update.executeUpdate(), numbers.size());
         }
     }
 
@@ -88,7 +88,7 @@ final class OverrideRows {
                 Columns.set(update, 3, entry.getKey().voterId());
                 update.addBatch();
             }
-            requireEach(update.executeBatch());
+            requireRowCount(update.executeBatch());
         }
     }
 
@@ -104,7 +104,7 @@ final class OverrideRows {
                 Columns.set(update, 3, reweighted.ballot().voterId());
                 update.addBatch();
             }
-            requireEach(update.executeBatch());
+            requireRowCount(update.executeBatch());
         }
     }
 
@@ -125,16 +125,16 @@ final class OverrideRows {
         }
     }
 
-    private static void requireEach(int[] matched) throws SQLException {
+    private static void requireRowCount(int[] matched) throws SQLException {
         for (int rows : matched) {
-            requireEach(rows, 1);
+            requireRowCount(rows, 1);
         }
     }
 
     /**
      * All these rows exist and are locked, so any other count is a bug and aborts the transaction.
      */
-    private static void requireEach(int matched, int expected) throws SQLException {
+    private static void requireRowCount(int matched, int expected) throws SQLException {
         if (matched != expected) {
             throw new SQLException(
                     "a flow, entry or ballot changed although the electorate entry was locked");

@@ -50,7 +50,7 @@ final class VoteEndMover {
 
     /** Whether this ballot could move the end of its vote. */
     static boolean mayMoveTheEnd(SubmittedBallot cast) {
-        return cast.box().rules().ending().mayEndEarly() || isLate(cast.box(), cast.receivedAt());
+        return cast.box().rules().ending().mayEndEarly() || isInExtensionWindow(cast.box(), cast.receivedAt());
     }
 
     /**
@@ -145,7 +145,7 @@ final class VoteEndMover {
         BoxStatus row = Objects.requireNonNull(facts.boxes().get(box.proposalId()));
         return switch (cause.reason()) {
             case EXTENDED ->
-                    isLate(box, cause.castAt()) && row.endsAt().equals(box.scheduledEnd())
+                    isInExtensionWindow(box, cause.castAt()) && row.endsAt().equals(box.scheduledEnd())
                             ? Optional.of(cause.castAt().plus(extension(box)))
                             : Optional.empty();
             case CHAIR -> throw new IllegalStateException("a ballot cannot act as the chair");
@@ -168,7 +168,7 @@ final class VoteEndMover {
         return last.plusNanos(1_000);
     }
 
-    private static boolean isLate(Box box, Instant receivedAt) {
+    private static boolean isInExtensionWindow(Box box, Instant receivedAt) {
         return !extension(box).isZero()
                 && !receivedAt.isBefore(box.scheduledEnd().minus(extension(box)));
     }

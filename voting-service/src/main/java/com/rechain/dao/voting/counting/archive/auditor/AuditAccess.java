@@ -26,7 +26,7 @@ public class AuditAccess {
     /** The HTTP header that carries the link's secret. */
     public static final String HEADER = "Auditor-Link";
 
-    public static final String SECRET = "What follows the # in an auditor's link";
+    public static final String SECRET_DESCRIPTION = "What follows the # in an auditor's link";
 
     private final AuditorLinks links;
     private final Boxes boxes;
@@ -68,7 +68,7 @@ public class AuditAccess {
     }
 
     /** A closed vote; throws unless the link covers it and may read names. */
-    Box decidedVote(@Nullable String secret, UUID proposalId) {
+    Box requireClosedVote(@Nullable String secret, UUID proposalId) {
         return voteIn(requireNameAccess(secret), proposalId)
                 .filter(_ ->
                         boxes.status(proposalId)

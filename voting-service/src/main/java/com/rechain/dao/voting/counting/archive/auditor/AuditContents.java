@@ -38,7 +38,7 @@ class AuditContents {
     private static final Duration CHANGES_BEFORE = Duration.ofDays(90);
 
     private static final int TITLES_PER_CALL = 100;
-    private static final String OVER =
+    private static final String ENDED_VOTES =
             """
             SELECT proposal_id, title, ends_at, state, meeting FROM box
             WHERE state IN ('CLOSED', 'CANCELED') AND NOT rehearsal\
@@ -124,8 +124,8 @@ class AuditContents {
         AuditScope.Period period = scope.period();
         Sql query =
                 period == null
-                        ? Sql.of(OVER).add(" AND proposal_id = ?", scope.id())
-                        : Sql.of(OVER)
+                        ? Sql.of(ENDED_VOTES).add(" AND proposal_id = ?", scope.id())
+                        : Sql.of(ENDED_VOTES)
                                 .add(
                                         " AND space_id = ? AND ends_at >= ? AND ends_at < ? ORDER BY ends_at, proposal_id LIMIT ?",
                                         scope.spaceId(),

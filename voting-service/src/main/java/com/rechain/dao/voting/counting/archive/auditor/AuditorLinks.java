@@ -42,7 +42,7 @@ class AuditorLinks {
             FROM auditor_link link LEFT JOIN box ON box.proposal_id = link.proposal_id
             WHERE link.expires_at > ?\
             """;
-    private static final String END = "DELETE FROM auditor_link WHERE proposal_id = ?";
+    private static final String DELETE_LINK = "DELETE FROM auditor_link WHERE proposal_id = ?";
 
     private final Primary primary;
     private final Clock clock;
@@ -99,7 +99,7 @@ class AuditorLinks {
     }
 
     void revoke(UUID id) {
-        primary.call(connection -> Sql.of(END).with(id).update(connection));
+        primary.call(connection -> Sql.of(DELETE_LINK).with(id).update(connection));
     }
 
     private List<Link> find(String condition, Object value) {

@@ -17,7 +17,7 @@ import java.util.stream.Gatherers;
 @ApplicationScoped
 public class Latecomers {
     private static final int IDS_AT_ONCE = 1_000;
-    private static final String FROZEN =
+    private static final String IN_ELECTORATE =
             "SELECT voter_id, own_weight FROM electorate_entry WHERE proposal_id = ? AND voter_id IN ";
 
     private final Primary primary;
@@ -35,7 +35,7 @@ public class Latecomers {
         late.removeAll(desk.journal().inAt(vote.openedAt()));
         for (List<UUID> some : late.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
             primary.call(connection ->
-                            Sql.of(FROZEN)
+                            Sql.of(IN_ELECTORATE)
                                     .with(vote.proposalId())
                                     .add(Sql.marks(some.size()), some.toArray())
                                     .list(connection, row -> Columns.id(row, 1)))

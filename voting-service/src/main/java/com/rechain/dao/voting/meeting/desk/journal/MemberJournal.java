@@ -27,10 +27,10 @@ record MemberJournal(UUID memberId, Journal journal) {
         UUID holder = journal.proxiesAt(request.effectiveAt()).get(memberId);
         List<JournalLine> lines = new ArrayList<>();
         if (request.kind() != Kind.OUT && holder != null && !holder.equals(request.holderId())) {
-            lines.add(like(request, Kind.PROXY_ENDED));
+            lines.add(withKind(request, Kind.PROXY_ENDED));
         }
         if (isIn && request.kind() == Kind.PROXY) {
-            lines.add(like(request, Kind.OUT));
+            lines.add(withKind(request, Kind.OUT));
         }
         boolean isNew =
                 switch (request.kind()) {
@@ -66,7 +66,7 @@ record MemberJournal(UUID memberId, Journal journal) {
         List<JournalLine> lines = new ArrayList<>();
         for (ProxyPeriod proxy : proxies()) {
             if (with(lines).journal.inAt(proxy.from()).contains(memberId)) {
-                lines.add(dated(cause, Kind.OUT, proxy.from()));
+                lines.add(backdatedLine(cause, Kind.OUT, proxy.from()));
             }
         }
         return lines;
@@ -103,12 +103,12 @@ record MemberJournal(UUID memberId, Journal journal) {
     }
 
     /** A backdated line, with the officers and time of entry of {@code cause}. */
-    JournalLine dated(JournalLine cause, Kind kind, Instant heldAt) {
+    JournalLine backdatedLine(JournalLine cause, Kind kind, Instant heldAt) {
         return new JournalLine(
                 kind, memberId, null, cause.at(), heldAt, cause.by(), cause.confirmedBy());
     }
 
-    private JournalLine like(JournalLine request, Kind kind) {
+    private JournalLine withKind(JournalLine request, Kind kind) {
         return new JournalLine(
                 kind,
                 memberId,

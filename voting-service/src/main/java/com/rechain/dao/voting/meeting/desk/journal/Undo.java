@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Undo {
     private final DeskState desk;
     private final DeskAct act;
-    private final List<DeskAct> later;
+    private final List<DeskAct> laterActs;
 
     /**
      * Prepares to undo the act that contains entry {@code number}, which must not be undone yet.
@@ -42,7 +42,7 @@ final class Undo {
                                                 ? "The journal has no entry %d.".formatted(number)
                                                 : "Entry %d is itself an undo. Discard it if it waits, or else make the entry anew."
                                                         .formatted(number)));
-        later =
+        laterActs =
                 acts.subList(acts.indexOf(act) + 1, acts.size()).stream()
                         .filter(one -> one.memberId().equals(act.memberId()))
                         .toList();
@@ -59,7 +59,7 @@ final class Undo {
                     PlatformProblem.FORBIDDEN.with(
                             "Only the person who has made this entry can undo it. Discard it if it waits, or else make a new entry."));
         }
-        if (act.isPending() && !later.isEmpty()) {
+        if (act.isPending() && !laterActs.isEmpty()) {
             throw new ProblemException(
                     VotingProblem.PROXY_CHANGED.with(
                             "The member has later entries. Undo those first, or discard this one if it waits."));
@@ -78,7 +78,7 @@ final class Undo {
             @Nullable UUID confirmedBy,
             @Nullable Integer correction) {
         List<JournalEntry> undone = new ArrayList<>(act.entries());
-        for (DeskAct next : later) {
+        for (DeskAct next : laterActs) {
             UUID onlyBy = next.onlyBy();
             if ((onlyBy == null || onlyBy.equals(by)) && endsNothing(next, undone)) {
                 undone.addAll(next.entries());
@@ -93,7 +93,7 @@ final class Undo {
         }
         // Revive a pending proxy only if no later act supersedes it. Otherwise undo it too, rather
         // than withdraw it: a withdrawal could itself be undone.
-        if (later.stream()
+        if (laterActs.stream()
                 .anyMatch(next -> !undone.contains(next.main()) || !next.main().isAttendance())) {
             for (JournalEntry proxy = revived(added); proxy != null; proxy = revived(added)) {
                 added.add(undoOf(proxy, added, cause, correction));
@@ -110,7 +110,7 @@ final class Undo {
         return new JournalEntry(
                 desk.size() + added.size() + 1,
                 entry.isPending(),
-                entry.repeated(cause.at(), cause.by(), cause.confirmedBy()),
+                entry.undoLine(cause.at(), cause.by(), cause.confirmedBy()),
                 correction,
                 entry.number(),
                 false,
@@ -141,7 +141,7 @@ final class Undo {
         JournalLine main = act.main().line();
         List<JournalLine> lines = new ArrayList<>();
         if (main.kind() != Kind.PROXY_ENDED && rules.refusal(before, after).isPresent()) {
-            lines.add(after.dated(cause, Kind.PROXY_ENDED, main.effectiveAt()));
+            lines.add(after.backdatedLine(cause, Kind.PROXY_ENDED, main.effectiveAt()));
         }
         rules.check(before, after.with(lines));
         lines.addAll(after.with(lines).missingDepartures(cause));

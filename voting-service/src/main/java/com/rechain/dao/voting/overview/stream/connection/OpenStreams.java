@@ -37,7 +37,7 @@ public final class OpenStreams {
     }
 
     /** Sends heartbeats to the next part. Each stream gets one in {@link #PARTS} calls. */
-    public synchronized void beatNext() {
+    public synchronized void sendHeartbeatsToNextBucket() {
         parts.get(next).forEach(StreamSubscriber::beat);
         next = (next + 1) % PARTS;
     }

@@ -19,29 +19,29 @@ public final class StreamSubscriber {
     private final StreamOutput output;
     private final Executor loop;
     private final Optional<Caller> caller;
-    private final Runnable sent;
+    private final Runnable onSent;
     private String lastEventId;
-    private long offered;
+    private long lastOfferedNumber;
     private @Nullable StreamEvent next;
-    private boolean busy;
-    private boolean over;
+    private boolean isWriting;
+    private boolean hasEnded;
 
     /**
      * @param loop runs tasks one after the other
      * @param lastEventId the id of the last event that the client has; empty if it has none
-     * @param sent called for each event that is sent
+     * @param onSent called for each event that is sent
      */
     public StreamSubscriber(
             StreamOutput output,
             Executor loop,
             Optional<Caller> caller,
             String lastEventId,
-            Runnable sent) {
+            Runnable onSent) {
         this.output = output;
         this.loop = loop;
         this.caller = caller;
         this.lastEventId = lastEventId;
-        this.sent = sent;
+        this.onSent = onSent;
     }
 
     /** The viewer; empty without a valid access token. */
@@ -54,13 +54,13 @@ public final class StreamSubscriber {
      * before any other method.
      */
     public void begin(StreamEvent first) {
-        offered = first.number();
-        busy = true;
+        lastOfferedNumber = first.number();
+        isWriting = true;
         if (first.id().equals(lastEventId)) {
             output.write(HEARTBEAT, this::onWritten);
         } else {
             lastEventId = first.id();
-            sent.run();
+            onSent.run();
             output.write(first.bytes(), this::onWritten);
         }
     }
@@ -68,8 +68,8 @@ public final class StreamSubscriber {
     /** Sends {@code event}, unless the client has it or there is a newer one. */
     public void offer(StreamEvent event) {
         loop.execute(() -> {
-            if (event.number() > offered) {
-                offered = event.number();
+            if (event.number() > lastOfferedNumber) {
+                lastOfferedNumber = event.number();
                 next = event;
                 sendNext();
             }
@@ -79,8 +79,8 @@ public final class StreamSubscriber {
     /** Sends a heartbeat, unless a write is in progress. */
     void beat() {
         loop.execute(() -> {
-            if (!busy && !over) {
-                busy = true;
+            if (!isWriting && !hasEnded) {
+                isWriting = true;
                 output.write(HEARTBEAT, this::onWritten);
             }
         });
@@ -93,31 +93,31 @@ public final class StreamSubscriber {
 
     private void onWritten() {
         loop.execute(() -> {
-            busy = false;
+            isWriting = false;
             sendNext();
         });
     }
 
     private void sendNext() {
         StreamEvent event = next;
-        if (event == null || busy || over) {
+        if (event == null || isWriting || hasEnded) {
             return;
         }
         next = null;
         if (event.isLast()) {
-            sent.run();
+            onSent.run();
             end(event.bytes());
         } else if (!event.id().equals(lastEventId)) {
             lastEventId = event.id();
-            busy = true;
-            sent.run();
+            isWriting = true;
+            onSent.run();
             output.write(event.bytes(), this::onWritten);
         }
     }
 
     private void end(Buffer last) {
-        if (!over) {
-            over = true;
+        if (!hasEnded) {
+            hasEnded = true;
             output.end(last);
         }
     }

@@ -111,7 +111,7 @@ class JournalChangeTest extends DeskScenario {
         assertThat(cause(GUS, ADA)).contains(Cause.GIVEN_DURING_VOTE);
         as(ADA, change -> change.checkOut(ADA));
         assertThat(cause(GUS, ADA)).contains(Cause.HOLDER_LEFT);
-        assertThat(desk.marks().get(DeskState.markOf(GUS))).isEqualTo(desk.size());
+        assertThat(desk.marks().get(DeskState.bucketOf(GUS))).isEqualTo(desk.size());
     }
 
     @Test
@@ -191,7 +191,7 @@ class JournalChangeTest extends DeskScenario {
 
         assertThat(
                         Stream.of(GUS, ADA, HANA, CHAIR)
-                                .map(id -> desk.marks().get(DeskState.markOf(id))))
+                                .map(id -> desk.marks().get(DeskState.bucketOf(id))))
                 .containsExactly(4, 4, 1, 0);
     }
 

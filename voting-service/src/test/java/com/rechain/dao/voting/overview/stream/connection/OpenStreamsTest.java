@@ -23,7 +23,7 @@ class OpenStreamsTest {
         }
 
         for (int i = 0; i < OpenStreams.PARTS; i++) {
-            streams.beatNext();
+            streams.sendHeartbeatsToNextBucket();
         }
 
         assertThat(clients)
@@ -40,7 +40,7 @@ class OpenStreamsTest {
         streams.remove(viewer);
 
         for (int i = 0; i < OpenStreams.PARTS; i++) {
-            streams.beatNext();
+            streams.sendHeartbeatsToNextBucket();
         }
 
         assertThat(client.written).isEmpty();

@@ -10,9 +10,9 @@ final class AreaAverageScaler {
     private final PictureSize target;
     private final boolean hasAlpha;
     private final int bands;
-    private final int shift;
-    private final float[] line;
-    private final float[] sum;
+    private final int shiftToEightBits;
+    private final float[] shrunkLine;
+    private final float[] rowSum;
     private final byte[] values;
 
     /**
@@ -24,9 +24,9 @@ final class AreaAverageScaler {
         this.target = target;
         this.hasAlpha = hasAlpha;
         bands = source.getNumBands();
-        shift = source.getSampleModel().getSampleSize(0) > 8 ? 8 : 0;
-        line = new float[target.width() * bands];
-        sum = new float[target.width() * bands];
+        shiftToEightBits = source.getSampleModel().getSampleSize(0) > 8 ? 8 : 0;
+        shrunkLine = new float[target.width() * bands];
+        rowSum = new float[target.width() * bands];
         values = new byte[target.width() * target.height() * bands];
     }
 
@@ -40,20 +40,20 @@ final class AreaAverageScaler {
             double from = y * scale;
             double to = Math.min(target.height(), (y + 1) * scale);
             double end = Math.min(row + 1, to);
-            add(end - from);
+            addLineToRow(end - from);
             if (to >= row + 1 - 1e-9) {
-                write(row++);
-                add(to - end);
+                writeRow(row++);
+                addLineToRow(to - end);
             }
         }
         if (row < target.height()) {
-            write(row);
+            writeRow(row);
         }
         return new PixelBuffer(target.width(), target.height(), bands, values);
     }
 
     private void shrinkLine(int[] pixels) {
-        Arrays.fill(line, 0);
+        Arrays.fill(shrunkLine, 0);
         double scale = (double) target.width() / source.getWidth();
         for (int x = 0; x < source.getWidth(); x++) {
             double from = x * scale;
@@ -71,35 +71,35 @@ final class AreaAverageScaler {
         int colours = bands;
         if (hasAlpha) {
             colours--;
-            int opacity = pixels[from + colours] >> shift;
-            line[to + colours] += share * opacity;
+            int opacity = pixels[from + colours] >> shiftToEightBits;
+            shrunkLine[to + colours] += share * opacity;
             weight *= opacity / 255f;
         }
         for (int band = 0; band < colours; band++) {
-            line[to + band] += weight * (pixels[from + band] >> shift);
+            shrunkLine[to + band] += weight * (pixels[from + band] >> shiftToEightBits);
         }
     }
 
-    private void add(double share) {
+    private void addLineToRow(double share) {
         float weight = (float) share;
-        for (int i = 0; i < sum.length; i++) {
-            sum[i] += weight * line[i];
+        for (int i = 0; i < rowSum.length; i++) {
+            rowSum[i] += weight * shrunkLine[i];
         }
     }
 
-    private void write(int row) {
-        int to = row * sum.length;
-        for (int at = 0; at < sum.length; at += bands) {
-            float opacity = hasAlpha ? sum[at + bands - 1] / 255f : 1;
+    private void writeRow(int row) {
+        int to = row * rowSum.length;
+        for (int at = 0; at < rowSum.length; at += bands) {
+            float opacity = hasAlpha ? rowSum[at + bands - 1] / 255f : 1;
             int colours = hasAlpha ? bands - 1 : bands;
             for (int band = 0; band < colours; band++) {
-                values[to + at + band] = rounded(opacity > 0 ? sum[at + band] / opacity : 0);
+                values[to + at + band] = rounded(opacity > 0 ? rowSum[at + band] / opacity : 0);
             }
             if (hasAlpha) {
-                values[to + at + colours] = rounded(sum[at + colours]);
+                values[to + at + colours] = rounded(rowSum[at + colours]);
             }
         }
-        Arrays.fill(sum, 0);
+        Arrays.fill(rowSum, 0);
     }
 
     private static byte rounded(float value) {

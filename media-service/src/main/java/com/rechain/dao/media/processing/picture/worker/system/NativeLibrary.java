@@ -65,15 +65,15 @@ public final class NativeLibrary {
     private @Nullable Object invoke(
             String function, @Nullable MemoryLayout result, int fixed, Object... arguments) {
         List<MemoryLayout> layouts = new ArrayList<>();
-        StringBuilder shape = new StringBuilder(function);
+        StringBuilder signature = new StringBuilder(function);
         for (Object argument : arguments) {
             MemoryLayout layout = layout(argument);
             layouts.add(layout);
-            shape.append(layout);
+            signature.append(layout);
         }
         MethodHandle handle =
                 handles.computeIfAbsent(
-                        shape.toString(), ignored -> link(function, result, fixed, layouts));
+                        signature.toString(), ignored -> link(function, result, fixed, layouts));
         try {
             return handle.invokeWithArguments(arguments);
         } catch (Throwable e) {

@@ -13,14 +13,14 @@ import java.nio.file.Path;
  * little. Linux only; elsewhere just the service's timeout applies.
  */
 public final class ProcessLimits {
-    private static final int FILE_SIZE = 1;
-    private static final int DATA = 2;
-    private static final int CORE = 4;
+    private static final int RLIMIT_FSIZE = 1;
+    private static final int RLIMIT_DATA = 2;
+    private static final int RLIMIT_CORE = 4;
     private static final int NO_NEW_PRIVILEGES = 38;
     private static final int NICE = 10;
     private static final Path SESSION_PRIORITY = Path.of("/proc/self/autogroup");
 
-    private final NativeLibrary c = NativeLibrary.standard();
+    private final NativeLibrary libc = NativeLibrary.standard();
     private final boolean isLinux = System.getProperty("os.name").equals("Linux");
 
     /**
@@ -33,8 +33,8 @@ public final class ProcessLimits {
         if (!isLinux) {
             return;
         }
-        c.call("nice", 1, NICE);
-        c.call("setsid", 0);
+        libc.call("nice", 1, NICE);
+        libc.call("setsid", 0);
         if (Files.isWritable(SESSION_PRIORITY)) {
             try {
                 Files.writeString(SESSION_PRIORITY, Integer.toString(NICE));
@@ -51,11 +51,11 @@ public final class ProcessLimits {
      */
     public void apply(long memory) {
         if (isLinux) {
-            limit(DATA, memory);
+            limit(RLIMIT_DATA, memory);
             // Forbids writing files, including core dumps.
-            limit(FILE_SIZE, 0);
-            limit(CORE, 0);
-            c.call("prctl", 1, NO_NEW_PRIVILEGES, 1L, 0L, 0L, 0L);
+            limit(RLIMIT_FSIZE, 0);
+            limit(RLIMIT_CORE, 0);
+            libc.call("prctl", 1, NO_NEW_PRIVILEGES, 1L, 0L, 0L, 0L);
         }
     }
 
@@ -63,14 +63,14 @@ public final class ProcessLimits {
     public void freeMemory() {
         System.gc();
         if (isLinux) {
-            c.call("malloc_trim", 1, 0L);
+            libc.call("malloc_trim", 1, 0L);
         }
     }
 
     private void limit(int resource, long value) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment limit = arena.allocateFrom(JAVA_LONG, value, value);
-            if (c.call("setrlimit", 2, resource, limit) != 0) {
+            if (libc.call("setrlimit", 2, resource, limit) != 0) {
                 throw new IllegalStateException("Failed to limit resource " + resource);
             }
         }

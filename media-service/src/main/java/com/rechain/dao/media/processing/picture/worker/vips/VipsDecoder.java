@@ -56,8 +56,8 @@ final class VipsDecoder {
         if (!picture.hasAlpha()) {
             return inMemory(picture.resized(target));
         }
-        VipsImage dark = applyAndClose(picture.premultiplied(), opened -> opened.resized(target));
-        return inMemory(applyAndClose(dark, VipsImage::unpremultiplied));
+        VipsImage premultiplied = applyAndClose(picture.premultiplied(), opened -> opened.resized(target));
+        return inMemory(applyAndClose(premultiplied, VipsImage::unpremultiplied));
     }
 
     private static String options(FileType type, PictureSize whole, PictureSize target) {

@@ -147,12 +147,12 @@ public class EventSender {
         settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
         // The relay waits for each batch, so lingering would only add delay.
         settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
-        int timeout = Math.toIntExact(config.sendTimeout().toMillis());
-        settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, timeout);
-        settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, timeout);
+        int timeoutMillis = Math.toIntExact(config.sendTimeout().toMillis());
+        settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, timeoutMillis);
+        settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, timeoutMillis);
         // We give up on the whole batch before the producer gives up on a single record. If the
         // first record expired alone, the later ones would overtake it.
-        settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 3 * timeout);
+        settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 3 * timeoutMillis);
         settings.put(ProducerConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 1_000);
         return settings;
     }

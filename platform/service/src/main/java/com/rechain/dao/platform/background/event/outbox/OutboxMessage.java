@@ -21,17 +21,17 @@ public record OutboxMessage(
         @Nullable String traceparent,
         String payload) {
     /** Kafka accepts records of up to a megabyte, including headers and key. */
-    static final int LARGEST_PAYLOAD = 1_000_000;
+    static final int MAX_PAYLOAD_BYTES = 1_000_000;
 
     public OutboxMessage {
         // In the outbox, a larger event would block all events after it.
-        if (utf8Length(payload) > LARGEST_PAYLOAD) {
+        if (utf8Length(payload) > MAX_PAYLOAD_BYTES) {
             throw new IllegalArgumentException(type + " is too large to be sent");
         }
     }
 
     /** The length in UTF-8 bytes; 0 for a text that is too short to exceed the limit. */
     private static int utf8Length(String text) {
-        return text.length() <= LARGEST_PAYLOAD / 3 ? 0 : text.getBytes(UTF_8).length;
+        return text.length() <= MAX_PAYLOAD_BYTES / 3 ? 0 : text.getBytes(UTF_8).length;
     }
 }

@@ -43,7 +43,7 @@ final class ShardRelay implements Runnable {
     private final EventSender sender;
     private final OutboxConfig config;
     private final RelayMetrics metrics;
-    private final Semaphore work = new Semaphore(0);
+    private final Semaphore wakeUps = new Semaphore(0);
 
     private final BlockingQueue<OutboxMessage> ownMessages;
     private final AtomicBoolean pollRequested = new AtomicBoolean(true);
@@ -73,7 +73,7 @@ final class ShardRelay implements Runnable {
         if (config.relays() > 1 || !messages.stream().allMatch(ownMessages::offer)) {
             requestPoll();
         }
-        work.release();
+        wakeUps.release();
     }
 
     void requestPoll() {
@@ -82,7 +82,7 @@ final class ShardRelay implements Runnable {
 
     void stop() {
         stopping = true;
-        work.release();
+        wakeUps.release();
     }
 
     /** How long the oldest event has waited; 0 if another instance relays this part. */
@@ -121,10 +121,10 @@ final class ShardRelay implements Runnable {
     private int relayDue() throws SQLException, EventSender.NotSent, InterruptedException {
         List<OutboxMessage> messages = new ArrayList<>();
         ownMessages.drainTo(messages);
-        boolean mustLook =
+        boolean mustQueryTable =
                 pollRequested.getAndSet(false)
                         || (messages.isEmpty() && ++idleRounds >= IDLE_ROUNDS);
-        if (!mustLook && (messages.isEmpty() || relayOwn(messages))) {
+        if (!mustQueryTable && (messages.isEmpty() || relayOwn(messages))) {
             return messages.size();
         }
         idleRounds = 0;
@@ -217,8 +217,8 @@ final class ShardRelay implements Runnable {
 
     private void awaitWork(Duration atMost) {
         try {
-            if (work.tryAcquire(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-                work.drainPermits();
+            if (wakeUps.tryAcquire(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
+                wakeUps.drainPermits();
             }
         } catch (InterruptedException _) {
             stopping = true;

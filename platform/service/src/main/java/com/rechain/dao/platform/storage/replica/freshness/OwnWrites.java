@@ -47,7 +47,7 @@ public class OwnWrites implements AnnouncementListener {
     private final CallBatcher<String, Boolean> announceBatcher = new CallBatcher<>(this::announce);
 
     /** The time of the latest write that was evicted from the local cache. */
-    private final AtomicLong dropped = new AtomicLong();
+    private final AtomicLong lastEvictedMicros = new AtomicLong();
 
     OwnWrites(
             BestEffortRedis redis,
@@ -65,7 +65,7 @@ public class OwnWrites implements AnnouncementListener {
                         .maximumSize(MAX_IN_PROCESS)
                         .expireAfterWrite(kept.plus(AnnouncementLease.LONGEST_KEPT))
                         .<UUID, Long>evictionListener((_, micros, _) ->
-                                dropped.accumulateAndGet(micros == null ? 0 : micros, Math::max))
+                                lastEvictedMicros.accumulateAndGet(micros == null ? 0 : micros, Math::max))
                         .build();
         inRedis = new SharedWrites(redis, service, kept);
         announcements.listen(this);
@@ -106,24 +106,24 @@ public class OwnWrites implements AnnouncementListener {
      * a later version is current. {@link Long#MAX_VALUE} if this instance does not know.
      */
     public long unchangedSince(UUID caller) {
-        long own = inProcess(caller);
-        return Math.max(own, Math.max(dropped.get(), announcements.lease().completeSince()));
+        long lastWriteMicros = inProcess(caller);
+        return Math.max(lastWriteMicros, Math.max(lastEvictedMicros.get(), announcements.lease().completeSince()));
     }
 
     /** The last write of {@code caller}, if it is so recent that a replica may still lack it. */
     LastWrite of(UUID caller) {
-        long recent = time.earliest() - keptMicros;
-        boolean isComplete = announcements.lease().completeSince() < recent;
-        long own = inProcess(caller);
-        if (isComplete && dropped.get() < recent) {
-            return own < recent ? LastWrite.NONE : LastWrite.at(own);
+        long cutoffMicros = time.earliest() - keptMicros;
+        boolean isComplete = announcements.lease().completeSince() < cutoffMicros;
+        long lastWriteMicros = inProcess(caller);
+        if (isComplete && lastEvictedMicros.get() < cutoffMicros) {
+            return lastWriteMicros < cutoffMicros ? LastWrite.NONE : LastWrite.at(lastWriteMicros);
         }
         MemoryFirst.leaveEventLoop();
         LastWrite known =
                 BlockingOperationControl.isBlockingAllowed()
                         ? inRedis.find(caller).join()
                         : LastWrite.UNKNOWN;
-        return own < recent ? known : known.orLater(own);
+        return lastWriteMicros < cutoffMicros ? known : known.orLater(lastWriteMicros);
     }
 
     private long inProcess(UUID caller) {

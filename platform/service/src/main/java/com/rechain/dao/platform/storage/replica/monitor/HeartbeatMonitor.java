@@ -58,10 +58,10 @@ public class HeartbeatMonitor {
             Executors.newScheduledThreadPool(
                     2, Thread.ofPlatform().daemon().name("heartbeat-", 0).factory());
 
-    private volatile long lastBeat;
+    private volatile long lastBeatMicros;
     private volatile long checkedAt = System.nanoTime();
     private volatile ReplicaState state = ReplicaState.UNKNOWN;
-    private volatile boolean resting;
+    private volatile boolean isPollingSlowly;
     private long measuredAt;
     private int measurements;
 
@@ -87,8 +87,8 @@ public class HeartbeatMonitor {
     }
 
     void start(@Observes StartupEvent event) {
-        every(config.beatEvery(), this::beat);
-        every(config.checkEvery(), this::check);
+        schedule(config.beatEvery(), this::beat);
+        schedule(config.checkEvery(), this::check);
     }
 
     void stop(@Observes ShutdownEvent event) {
@@ -102,7 +102,7 @@ public class HeartbeatMonitor {
     public ReplicaState state() {
         ReplicaState known = state;
         boolean overdue =
-                System.nanoTime() - checkedAt > (resting ? OVERDUE_AT_REST_NANOS : OVERDUE_NANOS);
+                System.nanoTime() - checkedAt > (isPollingSlowly ? OVERDUE_AT_REST_NANOS : OVERDUE_NANOS);
         return overdue ? known.unreachable() : known;
     }
 
@@ -114,7 +114,7 @@ public class HeartbeatMonitor {
         state = state.unreachable();
     }
 
-    private void every(Duration pause, Runnable task) {
+    private void schedule(Duration pause, Runnable task) {
         timer.scheduleWithFixedDelay(
                 () -> runAndLogFailure(task), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -130,14 +130,14 @@ public class HeartbeatMonitor {
 
     private void beat() {
         if (!activity.isQuiet()) {
-            if (resting) {
+            if (isPollingSlowly) {
                 readReplica();
             }
             writeBeat();
-            resting = false;
+            isPollingSlowly = false;
             return;
         }
-        resting = true;
+        isPollingSlowly = true;
         if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
             // Read first, so that the replica has had time to apply the previous heartbeat.
             readReplica();
@@ -151,7 +151,7 @@ public class HeartbeatMonitor {
             measureClockIfDue(connection);
             long before = time.earliest();
             beat.executeUpdate();
-            lastBeat = before;
+            lastBeatMicros = before;
         } catch (SQLException e) {
             // The next primary may have another clock.
             measurements = 0;
@@ -170,8 +170,8 @@ public class HeartbeatMonitor {
     }
 
     private void check() {
-        boolean isSettled = state.reachable() && state.beatMicros() >= lastBeat;
-        if (!resting && (!isSettled || System.nanoTime() - checkedAt >= RELAXED_NANOS)) {
+        boolean isCaughtUp = state.reachable() && state.beatMicros() >= lastBeatMicros;
+        if (!isPollingSlowly && (!isCaughtUp || System.nanoTime() - checkedAt >= RELAXED_NANOS)) {
             readReplica();
         }
     }
@@ -179,7 +179,7 @@ public class HeartbeatMonitor {
     private void readReplica() {
         try (Connection connection = replica.getConnection()) {
             long applied = readBeat(connection);
-            state = new ReplicaState(true, applied, Math.max(0, lastBeat - applied));
+            state = new ReplicaState(true, applied, Math.max(0, lastBeatMicros - applied));
             checkedAt = System.nanoTime();
         } catch (SQLException e) {
             LOG.debugf("The replica does not answer; reads go to the primary: %s", e.getMessage());

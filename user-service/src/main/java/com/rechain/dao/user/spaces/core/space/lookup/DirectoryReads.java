@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists public spaces by rank: first those an operator featured, then official, then largest. */
 @ApplicationScoped
 public class DirectoryReads {
-    private static final int SHOWN = 6;
+    private static final int SHOWCASE_SIZE = 6;
 
     /** Smaller spaces may be trials; the start page shows them only if they are featured. */
     private static final int MIN_JOINED_MEMBERS = 5;
@@ -61,18 +61,18 @@ public class DirectoryReads {
     }
 
     private static ShowcaseView readShowcase(Connection connection) throws SQLException {
-        boolean single = !Sql.of(ORGANISATION).ids(connection).isEmpty();
+        boolean isSingleOrganisation = !Sql.of(ORGANISATION).ids(connection).isEmpty();
         List<Ranked> top =
-                select(SpaceFilter.ALL, SHOWN, null)
+                select(SpaceFilter.ALL, SHOWCASE_SIZE, null)
                         .list(connection, DirectoryReads::ranked)
                         .stream()
                         .filter(one -> one.score() >= MIN_JOINED_MEMBERS)
                         .toList();
         Placement shown =
-                single || top.isEmpty() ? Placement.ORGANISATION : top.getFirst().placement();
+                isSingleOrganisation || top.isEmpty() ? Placement.ORGANISATION : top.getFirst().placement();
         return new ShowcaseView(
                 top.stream().filter(one -> one.placement() == shown).map(Ranked::space).toList(),
-                single);
+                isSingleOrganisation);
     }
 
     private static Sql select(SpaceFilter filter, int limit, @Nullable String cursor) {

@@ -21,7 +21,7 @@ public class PublicSpaceCache {
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final Duration ABSENT_FOR = Duration.ofSeconds(2);
     private static final long MAX_BYTES = 8L << 20;
-    private static final int WARMED = 100;
+    private static final int WARMED_ENTRIES = 100;
     public static final String LIST = "spaces";
     private static final String NEWEST = "newest";
     private static final String RANKED = "ranked";
@@ -49,7 +49,7 @@ public class PublicSpaceCache {
                                 .purgingAtTheEdge("space")
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(WARMED_ENTRIES)
                                 .build());
         lists =
                 responses.create(
@@ -91,17 +91,17 @@ public class PublicSpaceCache {
         return Tags.of("space", key);
     }
 
-    private Versioned<Optional<PreparedResponse>> load(SpaceKey key, long required) {
-        Versioned<Optional<SpaceView>> space = reads.findNonPrivate(key, required);
+    private Versioned<Optional<PreparedResponse>> load(SpaceKey key, long minVersion) {
+        Versioned<Optional<SpaceView>> space = reads.findNonPrivate(key, minVersion);
         return new Versioned<>(space.version(), space.value().map(this::response));
     }
 
-    private Versioned<Optional<PreparedResponse>> loadList(String key, long required) {
+    private Versioned<Optional<PreparedResponse>> loadList(String key, long minVersion) {
         Versioned<?> page =
                 switch (key) {
-                    case RANKED -> directory.firstPage(required);
-                    case SHOWCASE -> directory.showcase(required);
-                    default -> reads.list(required, SpaceFilter.ALL, PageLimit.DEFAULT, null);
+                    case RANKED -> directory.firstPage(minVersion);
+                    case SHOWCASE -> directory.showcase(minVersion);
+                    default -> reads.list(minVersion, SpaceFilter.ALL, PageLimit.DEFAULT, null);
                 };
         return new Versioned<>(
                 page.version(),

@@ -52,12 +52,12 @@ public class SpaceReads {
 
     /** A page of the public spaces, from data that is at least as new as the given version. */
     Versioned<Page<SpaceView>> list(
-            long required, SpaceFilter filter, int limit, @Nullable String cursor) {
+            long minVersion, SpaceFilter filter, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
         Sql list = filter.addTo(Sql.of(LIST).with(before));
         list.add(" ORDER BY id DESC LIMIT ?", limit + 1);
         return reads.read(
-                required,
+                minVersion,
                 c ->
                         Page.of(
                                 list.list(c, SpaceReads::view),
@@ -77,19 +77,19 @@ public class SpaceReads {
     }
 
     /** The space unless it is private, from data that is at least as new as the given version. */
-    Versioned<Optional<SpaceView>> findNonPrivate(SpaceKey key, long required) {
-        return find(required, key, ANONYMOUS);
+    Versioned<Optional<SpaceView>> findNonPrivate(SpaceKey key, long minVersion) {
+        return find(minVersion, key, ANONYMOUS);
     }
 
-    private Versioned<Optional<SpaceView>> find(long required, SpaceKey key, UUID viewer) {
+    private Versioned<Optional<SpaceView>> find(long minVersion, SpaceKey key, UUID viewer) {
         return switch (key) {
             case SpaceKey.ById(UUID id) ->
                     reads.read(
-                            required,
+                            minVersion,
                             c -> Sql.of(BY_ID).with(id).with(viewer).first(c, SpaceReads::view));
             case SpaceKey.BySlug(String slug) ->
                     reads.read(
-                            required,
+                            minVersion,
                             c ->
                                     Sql.of(BY_SLUG)
                                             .with(slug)

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
     class Check implements ConstraintValidator<PlainJson, Map<String, Object>> {
         private static final int MAX_TEXT = 4_000;
         private static final int MAX_DEPTH = 8;
-        private static final long SAFE = 1L << 53;
+        private static final long SAFE_INTEGER_LIMIT = 1L << 53;
 
         @Override
         public boolean isValid(
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
                         case null -> true;
                         case Boolean _ -> true;
                         case Integer _ -> true;
-                        case Long number -> Math.abs(number) < SAFE;
+                        case Long number -> Math.abs(number) < SAFE_INTEGER_LIMIT;
                         case String text -> isPlain(text);
                         case List<?> list ->
                                 list.stream().allMatch(item -> isPlain(item, depth + 1));

@@ -46,14 +46,14 @@ public record Settings(
         @Schema(description = "Only in a token space, where it stays as it is if it is left out.")
                 @Valid
                 @Nullable TokenSettings token) {
-    private static final long TWO_WEEKS = 14L * 24 * 60 * 60;
+    private static final long TWO_WEEKS_IN_SECONDS = 14L * 24 * 60 * 60;
 
     /** The defaults: every member may propose, only owners may add actions, and no delays. */
     public static final Settings DEFAULT =
             new Settings(
                     new Proposing(SpaceRole.MEMBER, SpaceRole.OWNER, "0", null, null),
                     new SignOffs(0, SpaceRole.MEMBER),
-                    new Timelock(0, 0, TWO_WEEKS, Set.of(SpaceRole.GUARDIAN)),
+                    new Timelock(0, 0, TWO_WEEKS_IN_SECONDS, Set.of(SpaceRole.GUARDIAN)),
                     null,
                     false,
                     null,
@@ -102,8 +102,8 @@ public record Settings(
                     @Nullable Integer perAuthorPerDay) {
         /** Whether the role {@code other} may publish a proposal, with or without actions. */
         boolean admits(SpaceRole other, boolean withActions) {
-            SpaceRole acting = actionsRole == null ? SpaceRole.OWNER : actionsRole;
-            return other.isAtLeast(role) && (!withActions || other.isAtLeast(acting));
+            SpaceRole minActionsRole = actionsRole == null ? SpaceRole.OWNER : actionsRole;
+            return other.isAtLeast(role) && (!withActions || other.isAtLeast(minActionsRole));
         }
     }
 

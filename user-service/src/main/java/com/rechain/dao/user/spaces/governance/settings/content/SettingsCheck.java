@@ -59,7 +59,7 @@ public class SettingsCheck {
     }
 
     /** The reason why a space cannot have the settings {@code wanted}; empty if it can. */
-    public Optional<Problem> refuse(UUID spaceId, Settings wanted) {
+    public Optional<Problem> findProblem(UUID spaceId, Settings wanted) {
         return rules(wanted)
                 .or(() -> checkQuorum(spaceId, wanted))
                 .or(() -> checkUsable(spaceId, wanted));
@@ -160,10 +160,10 @@ public class SettingsCheck {
      * Whether a member with one of these roles may publish proposals and has enough weight. Roles
      * with few members are tried first, because one of them usually can.
      */
-    private boolean hasAuthor(UUID spaceId, Settings wanted, Predicate<SpaceRole> which) {
+    private boolean hasAuthor(UUID spaceId, Settings wanted, Predicate<SpaceRole> roleFilter) {
         Settings.Proposing proposing = wanted.proposing();
         SettingsPolicy policy = policy(wanted);
-        return roles(which).stream()
+        return roles(roleFilter).stream()
                 .filter(role -> proposing.admits(role, wanted.onlyByProposal()))
                 .anyMatch(role ->
                         policy.hasAuthor(wanted, role, min -> hasMember(spaceId, role, min)));
@@ -183,8 +183,8 @@ public class SettingsCheck {
         return primary.call(c -> signers.with(max).list(c, _ -> 1)).size();
     }
 
-    private static List<SpaceRole> roles(Predicate<SpaceRole> which) {
-        return Arrays.stream(SpaceRole.values()).filter(which).toList();
+    private static List<SpaceRole> roles(Predicate<SpaceRole> roleFilter) {
+        return Arrays.stream(SpaceRole.values()).filter(roleFilter).toList();
     }
 
     /** The refusal of settings whose {@code part} would lock the space out. */

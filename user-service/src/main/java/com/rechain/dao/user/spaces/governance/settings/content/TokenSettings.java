@@ -71,7 +71,7 @@ public record TokenSettings(
                         .distinct()
                         .sorted()
                         .toList(),
-                delegation.inRule(),
+                delegation.toRuleDelegation(),
                 Long.parseLong(leadSeconds));
     }
 

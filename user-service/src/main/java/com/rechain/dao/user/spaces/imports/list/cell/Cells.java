@@ -26,16 +26,16 @@ public final class Cells {
     public static String trim(String cell) {
         int from = 0;
         int to = cell.length();
-        while (from < to && isUnseen(cell.charAt(from))) {
+        while (from < to && isInvisible(cell.charAt(from))) {
             from++;
         }
-        while (from < to && isUnseen(cell.charAt(to - 1))) {
+        while (from < to && isInvisible(cell.charAt(to - 1))) {
             to--;
         }
         return cell.substring(from, to);
     }
 
-    private static boolean isUnseen(char character) {
+    private static boolean isInvisible(char character) {
         return character <= ' '
                 || Character.isSpaceChar(character)
                 || Character.getType(character) == Character.FORMAT;

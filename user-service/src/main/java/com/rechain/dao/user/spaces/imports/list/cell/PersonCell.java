@@ -29,7 +29,7 @@ public record PersonCell(PersonReference person, String text, String name) {
 
     private static final Pattern BULLET = Pattern.compile("^(?:[-*•–]|\\d{1,4}[.)])\\s+");
     // Exports put an apostrophe before text that a spreadsheet would run as a formula.
-    private static final Pattern GUARD = Pattern.compile("^'(?=[=+@-])");
+    private static final Pattern FORMULA_ESCAPE = Pattern.compile("^'(?=[=+@-])");
     // Cells that do not mean "no address": a domain, a formula error or a misplaced number.
     private static final Pattern NOT_NONE =
             Pattern.compile("[\\p{L}\\d]{2}\\.\\p{L}{2}|^#|^[1-9]\\d{0,4}([.,]\\d+)?$");
@@ -86,7 +86,7 @@ public record PersonCell(PersonReference person, String text, String name) {
     }
 
     /** Whether an email cell means "no address": it is empty, or says "by post" or the like. */
-    public static boolean saysNone(String cell) {
+    public static boolean meansNoAddress(String cell) {
         return !resemblesAddress(cell) && !NOT_NONE.matcher(cell).find() && !DateCell.isDate(cell);
     }
 
@@ -110,7 +110,7 @@ public record PersonCell(PersonReference person, String text, String name) {
         // Google Contacts joins several addresses with " ::: ". Take the first.
         int more = cell.indexOf(" ::: ");
         String first = more < 0 ? Cells.withoutSeparator(cell) : cell.substring(0, more);
-        return GUARD.matcher(BULLET.matcher(first).replaceFirst("")).replaceFirst("");
+        return FORMULA_ESCAPE.matcher(BULLET.matcher(first).replaceFirst("")).replaceFirst("");
     }
 
     private static String name(Matcher form) {

@@ -59,7 +59,7 @@ public record Column(
                 .toList();
     }
 
-    static boolean areOfApi(List<Column> columns) {
+    static boolean haveOnlyApiHeaders(List<Column> columns) {
         return columns.stream().allMatch(column -> column.name.match() == ColumnName.Match.API);
     }
 

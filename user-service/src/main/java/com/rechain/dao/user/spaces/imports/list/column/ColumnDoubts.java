@@ -21,7 +21,7 @@ public final class ColumnDoubts {
     public record Doubt(
             List<ColumnChoice> choices, ColumnChoice suggested, @Nullable ColumnChoice taken) {}
 
-    private static final Comparator<Column> BY_USE =
+    private static final Comparator<Column> BY_RELEVANCE =
             Comparator.comparing((Column column) ->
                             !column.isHidden() && !Hint.OLD.isIn(column.caption()))
                     .thenComparing(column -> column.cells().size())
@@ -43,15 +43,15 @@ public final class ColumnDoubts {
         for (List<ColumnChoice> open : found.doubts()) {
             if (open.getFirst().meaning() != Meaning.WEIGHT) {
                 Comparator<ColumnChoice> byUse =
-                        Comparator.comparing(one -> columns.get(one.number() - 1), BY_USE);
+                        Comparator.comparing(one -> columns.get(one.number() - 1), BY_RELEVANCE);
                 doubts.add(new Doubt(open, Collections.max(open, byUse), null));
             }
         }
         addresses().ifPresent(doubts::add);
-        boolean isOneEach = !needsWeights && saysOneVoteEach(table);
+        boolean isOneVoteEach = !needsWeights && saysOneVoteEach(table);
         found.person()
                 .filter(_ -> !chosen.isDecided(Meaning.WEIGHT))
-                .flatMap(by -> weights(numbers(table, by), needsWeights, isOneEach))
+                .flatMap(personMeaning -> weights(numbers(table, personMeaning), needsWeights, isOneVoteEach))
                 .ifPresent(doubts::add);
         roles().ifPresent(doubts::add);
         return doubts;
@@ -67,7 +67,7 @@ public final class ColumnDoubts {
                 .filter(column -> found.isFree(column) && !column.isHidden())
                 .filter(column -> column.hasAddresses() && !isFurtherAddress(column))
                 .forEach(all::add);
-        ColumnChoice best = choice(Collections.max(all, BY_USE).index(), Meaning.EMAIL);
+        ColumnChoice best = choice(Collections.max(all, BY_RELEVANCE).index(), Meaning.EMAIL);
         List<ColumnChoice> choices = ColumnGuess.choices(all, Meaning.EMAIL);
         return Optional.of(new Doubt(choices, best, choices.getFirst()))
                 .filter(_ -> all.size() > 1);
@@ -94,10 +94,10 @@ public final class ColumnDoubts {
         return Optional.of(new Doubt(choices, choices.getLast(), choices.getFirst()));
     }
 
-    private List<NumberColumn> numbers(Table table, Meaning by) {
-        int person = found.index(by);
+    private List<NumberColumn> numbers(Table table, Meaning personMeaning) {
+        int person = found.index(personMeaning);
         Predicate<String> isPerson =
-                cell -> by == Meaning.EMAIL ? cell.contains("@") : !cell.isEmpty();
+                cell -> personMeaning == Meaning.EMAIL ? cell.contains("@") : !cell.isEmpty();
         List<Row> body = table.body();
         List<Row> people = body.stream().filter(row -> isPerson.test(row.cell(person))).toList();
         return columns.stream()
@@ -112,11 +112,11 @@ public final class ColumnDoubts {
     }
 
     private Optional<Doubt> weights(
-            List<NumberColumn> numbers, boolean needsWeights, boolean isOneEach) {
+            List<NumberColumn> numbers, boolean needsWeights, boolean isOneVoteEach) {
         boolean isOpen =
                 numbers.stream().anyMatch(this::isOpen)
                         || (needsWeights && found.index(Meaning.WEIGHT) < 0);
-        if (numbers.isEmpty() || (!isOpen && !isOneEach && isCertain(numbers, needsWeights))) {
+        if (numbers.isEmpty() || (!isOpen && !isOneVoteEach && isCertain(numbers, needsWeights))) {
             return Optional.empty();
         }
         NumberColumn best =
@@ -124,14 +124,14 @@ public final class ColumnDoubts {
                         numbers,
                         Comparator.comparing(this::score)
                                 .thenComparing(NumberColumn::year)
-                                .thenComparing(NumberColumn::holders)
+                                .thenComparing(NumberColumn::positiveCount)
                                 .thenComparing(this::isTaken));
         List<Column> offered = numbers.stream().map(NumberColumn::column).toList();
         List<ColumnChoice> choices = new ArrayList<>(ColumnGuess.choices(offered, Meaning.WEIGHT));
         if (!needsWeights) {
             choices.add(choice(-1, Meaning.WEIGHT));
         }
-        boolean isLikely = needsWeights || (score(best) > 0 && !isOneEach);
+        boolean isLikely = needsWeights || (score(best) > 0 && !isOneVoteEach);
         ColumnChoice suggested = choice(isLikely ? best.column().index() : -1, Meaning.WEIGHT);
         ColumnChoice taken = choice(found.index(Meaning.WEIGHT), Meaning.WEIGHT);
         return Optional.of(new Doubt(choices, suggested, isOpen ? null : taken));
@@ -142,7 +142,7 @@ public final class ColumnDoubts {
     }
 
     private int score(NumberColumn one) {
-        if (one.fitsBodies()
+        if (one.mayBeBodyWeights()
                 && columns.stream().anyMatch(column -> Hint.BODY.isIn(column.caption()))) {
             return -1;
         }
@@ -156,10 +156,10 @@ public final class ColumnDoubts {
         if (taken == null || taken.isSuspect()) {
             return false;
         }
-        boolean isMeant = needsWeights || taken.cells().isEmpty() || Column.areOfApi(columns);
+        boolean isMeant = needsWeights || taken.cells().isEmpty() || Column.haveOnlyApiHeaders(columns);
         Predicate<NumberColumn> isRival =
                 one -> one.score() >= 0 || Hint.VOTES.isIn(one.column().caption());
-        return (isMeant || !(taken.fitsBodies() || taken.fitsMusic()))
+        return (isMeant || !(taken.mayBeBodyWeights() || taken.mayBeChoirParts()))
                 && numbers.stream().filter(one -> !isTaken(one)).noneMatch(isRival);
     }
 

@@ -40,7 +40,7 @@ public final class ColumnGuess {
         if (withNames) {
             findNameColumns(true);
         }
-        if (!weightByHeader() && found.doubts().isEmpty()) {
+        if (!assignWeightByHeader() && found.doubts().isEmpty()) {
             List<Column> amounts = amounts();
             if (amounts.size() == 1 && amounts.getFirst().header().isEmpty()) {
                 assign(amounts.getFirst(), Meaning.WEIGHT);
@@ -60,14 +60,14 @@ public final class ColumnGuess {
                 amounts().stream()
                         .filter(named(Meaning.WEIGHT, Match.WORD).or(_ -> !hasHeader))
                         .toList();
-        if (!weightByHeader() && found.doubts().isEmpty() && !likely.isEmpty()) {
+        if (!assignWeightByHeader() && found.doubts().isEmpty() && !likely.isEmpty()) {
             List<ColumnChoice> choices = new ArrayList<>(choices(likely, Meaning.WEIGHT));
             choices.add(new ColumnChoice(0, Meaning.WEIGHT));
             found.addDoubt(choices);
         }
         Predicate<Column> mayHaveRoles =
                 column -> column.name().meaning() == Meaning.ROLE || !hasHeader;
-        Predicate<Column> isDocumented = named(Meaning.ROLE, Match.API).and(this::isOfApi);
+        Predicate<Column> isDocumented = named(Meaning.ROLE, Match.API).and(this::holdsSpaceRoles);
         decide(Meaning.ROLE, isDocumented, mayHaveRoles.and(ColumnGuess::hasOnlyRoles));
         Predicate<Column> isMessageOfApi = named(Meaning.MESSAGE, Match.API);
         decide(Meaning.MESSAGE, isMessageOfApi, named(Meaning.MESSAGE, Match.NAME));
@@ -105,7 +105,7 @@ public final class ColumnGuess {
                     .forEach(meaning ->
                             assignFirstMatch(
                                     meaning, column -> column.name().meaning() == meaning));
-            namesByContent(guessesNames);
+            assignNamesByContent(guessesNames);
         }
     }
 
@@ -113,14 +113,14 @@ public final class ColumnGuess {
         Predicate<Column> ids = column -> column.mostly(PersonCell::isId);
         Predicate<Column> handles = column -> column.mostly(PersonCell::isTypedHandle);
         Predicate<Column> isEmail = column -> column.name().meaning() == Meaning.EMAIL;
-        Predicate<Column> nearly = column -> column.any(PersonCell::resemblesAddress);
+        Predicate<Column> resemblesEmails = column -> column.any(PersonCell::resemblesAddress);
         Predicate<Column> idsOfApi =
                 named(Meaning.USER_ID, Match.API).and(ids.or(this::isOnlyPerson));
         boolean decided =
                 decide(Meaning.USER_ID, idsOfApi)
                         || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.API))
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.API))
-                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(nearly))
+                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(resemblesEmails))
                         || decide(Meaning.EMAIL, isEmail.and(Column::hasAddresses))
                         || decide(Meaning.EMAIL, Column::hasAddresses)
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.NAME))
@@ -138,7 +138,7 @@ public final class ColumnGuess {
                 .noneMatch(one -> one.index() != column.index() && one.name().meaning().isPerson());
     }
 
-    private boolean weightByHeader() {
+    private boolean assignWeightByHeader() {
         // In a choir, "Stimme" has cells such as "Sopran 1".
         Predicate<String> isWord =
                 cell -> Character.isLetter(cell.charAt(0)) && !NumberCell.isNumber(cell);
@@ -165,10 +165,10 @@ public final class ColumnGuess {
     }
 
     /** Whether "Role" holds space roles. It may hold a club's offices instead. */
-    private boolean isOfApi(Column roles) {
+    private boolean holdsSpaceRoles(Column roles) {
         Stream<SpaceRole> read =
                 roles.cells().stream().flatMap(cell -> RoleCell.read(cell).stream());
-        return read.anyMatch(role -> role != SpaceRole.MEMBER) || Column.areOfApi(columns);
+        return read.anyMatch(role -> role != SpaceRole.MEMBER) || Column.haveOnlyApiHeaders(columns);
     }
 
     static boolean hasOnlyRoles(Column column) {
@@ -176,7 +176,7 @@ public final class ColumnGuess {
     }
 
     /** Treats columns as names if their words also occur in the email addresses. */
-    private void namesByContent(boolean underAnyHeader) {
+    private void assignNamesByContent(boolean underAnyHeader) {
         if (Stream.of(Meaning.values()).filter(Meaning::isName).anyMatch(found::isDecided)) {
             return;
         }

@@ -29,11 +29,11 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     private static final Pattern PHONE = Pattern.compile("(\\d ?){8,14}[1-9]");
     private static final Pattern COUNT_OF =
             Pattern.compile("(?i)(no\\.?|number|#) of |anzahl|nombre d|عدد");
-    private static final Pattern NUMBER_OF_ONE =
+    private static final Pattern IDENTIFIER_HEADER =
             Pattern.compile("(?i)(\\bno|nr|number|nummer|\\bid)\\.?$|^رقم");
     private static final Pattern REMARK =
             Pattern.compile("\\((?!(EUR|CHF|USD|GBP|MEA)\\))[^)]*\\p{L}{2}");
-    private static final Set<String> ALSO_OF_BODIES =
+    private static final Set<String> BODY_WEIGHT_HEADERS =
             Set.copyOf(Cells.words("weight Gewicht poids peso الوزن"));
 
     static NumberColumn of(Column column, List<Row> people, List<Row> body) {
@@ -58,7 +58,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         }
         if (Hint.anyIn(caption, Hint.VOTES, Hint.SHARES, Hint.SIZE)
                 || COUNT_OF.matcher(caption).find()) {
-            return !(NUMBER_OF_ONE.matcher(caption).find() && areDistinct());
+            return !(IDENTIFIER_HEADER.matcher(caption).find() && areDistinct());
         }
         return hasNumbers() && !isLabel();
     }
@@ -78,7 +78,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         boolean isNumbering = Hint.NUMBERING.isIn(caption) || ColumnName.isLabel(caption);
         // "Unit" names a flat, but "Unit factor" does not.
         boolean isOnlyNumbering =
-                NUMBER_OF_ONE.matcher(caption).find()
+                IDENTIFIER_HEADER.matcher(caption).find()
                         || Hint.NUMBERING.is(caption)
                         || (isNumbering && Hint.anyIn(caption, Hint.MEMBER, Hint.LOT));
         return (Hint.isPersonal(caption) && !addsUpToAWhole())
@@ -119,12 +119,12 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     }
 
     /** Whether the header and numbers could also be body weights. */
-    boolean fitsBodies() {
-        return ALSO_OF_BODIES.contains(Cells.plain(column.header())) && areBetween(15, 330);
+    boolean mayBeBodyWeights() {
+        return BODY_WEIGHT_HEADERS.contains(Cells.plain(column.header())) && areBetween(15, 330);
     }
 
     /** Whether the header and numbers could also be musical parts, such as "Stimme 2". */
-    boolean fitsMusic() {
+    boolean mayBeChoirParts() {
         return Hint.VOICE.is(column.header()) && areBetween(1, 8) && !areBetween(1, 1);
     }
 
@@ -137,7 +137,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         if (column.isHidden()
                 || !hasNumbers()
                 || Hint.anyIn(caption, Hint.BODY, Hint.FEE)
-                || (fitsMusic() && Cells.plain(caption).equals("stimme"))) {
+                || (mayBeChoirParts() && Cells.plain(caption).equals("stimme"))) {
             return -1;
         }
         boolean isSize =
@@ -199,7 +199,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     }
 
     /** Counts positive values. Shares in only part of a building leave some owners at 0. */
-    long holders() {
+    long positiveCount() {
         return values().filter(value -> value.signum() > 0).count();
     }
 

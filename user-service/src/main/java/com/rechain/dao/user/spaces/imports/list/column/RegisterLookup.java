@@ -30,15 +30,15 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         if (register == null || header == null) {
             return new RegisterLookup(people, List.of());
         }
-        Row names = register.rows().stream().filter(Row::hasWeightHeader).findFirst().orElseThrow();
+        Row otherHeader = register.rows().stream().filter(Row::hasWeightHeader).findFirst().orElseThrow();
         List<Integer> weights =
-                names.columns(Hint::namesWeights).stream().limit(MAX_COLUMNS).toList();
-        List<Row> holders =
+                otherHeader.columns(Hint::namesWeights).stream().limit(MAX_COLUMNS).toList();
+        List<Row> otherRows =
                 register.rows().stream()
-                        .filter(row -> row.index() > names.index() && !row.hidden())
+                        .filter(row -> row.index() > otherHeader.index() && !row.hidden())
                         .filter(row -> row.count() > 1 && row.select(weights).width() > 0)
                         .toList();
-        Map<Integer, Row> matches = match(header, people.body(), names, holders);
+        Map<Integer, Row> matches = match(header, people.body(), otherHeader, otherRows);
         int width = people.width();
         if ((long) width * people.body().size() > RowCollector.MAX_CELLS) {
             throw RowCollector.tooLarge();
@@ -49,7 +49,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
                     Row wide = row;
                     for (int i = 0; i < weights.size(); i++) {
                         if (row.cells().equals(header.cells())) {
-                            String title = names.cell(weights.get(i));
+                            String title = otherHeader.cell(weights.get(i));
                             wide = wide.with(width + i, title + " (" + register.name() + ")");
                         } else if (match != null) {
                             wide = wide.with(width + i, match, weights.get(i));
@@ -61,7 +61,7 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
                 };
         Set<Row> used = new HashSet<>(matches.values());
         List<Row> body = people.body().stream().map(widen).toList();
-        Stream<Row> unused = holders.stream().filter(row -> !used.contains(row));
+        Stream<Row> unused = otherRows.stream().filter(row -> !used.contains(row));
         return new RegisterLookup(
                 new Table(people.above(), widen.apply(header), body),
                 unused.filter(row -> !row.has(Hint.TOTAL::is)).toList());
@@ -69,18 +69,18 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
 
     /** Maps the index of each person's row to the matching row of the other sheet. */
     private static Map<Integer, Row> match(
-            Row header, List<Row> people, Row names, List<Row> holders) {
-        List<String> plain = names.cells().stream().map(Cells::plain).toList();
+            Row header, List<Row> people, Row otherHeader, List<Row> otherRows) {
+        List<String> plain = otherHeader.cells().stream().map(Cells::plain).toList();
         List<Integer> here = new ArrayList<>();
         List<Integer> there = new ArrayList<>();
         for (int i = 0; i < header.width() && here.size() < MAX_COLUMNS; i++) {
             int same = header.cell(i).isEmpty() ? -1 : plain.indexOf(Cells.plain(header.cell(i)));
-            if (same >= 0 && !(countsRows(people, i) && countsRows(holders, same))) {
+            if (same >= 0 && !(countsRows(people, i) && countsRows(otherRows, same))) {
                 here.add(i);
                 there.add(same);
             }
         }
-        Map<String, List<Row>> byKey = byKey(holders, there);
+        Map<String, List<Row>> byKey = byKey(otherRows, there);
         Map<Integer, Row> matches = new HashMap<>();
         for (var rows : byKey(people, here).entrySet()) {
             List<Row> found = byKey.getOrDefault(rows.getKey(), List.of());

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
     /** The header is searched for in this many rows at the top. */
-    private static final int TOP = 50;
+    private static final int MAX_HEADER_ROW = 50;
 
-    private static final int SAMPLE = 200;
+    private static final int SAMPLE_ROWS = 200;
 
     /** Finds the header: the row at the top that names columns best. */
     public static Table of(List<Row> rows) {
@@ -33,7 +33,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
         int bestScore = 0;
         int addresses = 0;
         // Stop at the second row with an email address; the first may be a letterhead.
-        for (int i = 0; i < Math.min(TOP, rows.size()) && addresses < 2; i++) {
+        for (int i = 0; i < Math.min(MAX_HEADER_ROW, rows.size()) && addresses < 2; i++) {
             Row row = rows.get(i);
             if (row.hasAddress()) {
                 addresses++;
@@ -72,7 +72,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
 
     /** The first rows that show what the columns hold: no titles, and no hidden rows. */
     public List<Row> sample() {
-        List<Row> first = body.stream().filter(row -> !row.hidden()).limit(SAMPLE).toList();
+        List<Row> first = body.stream().filter(row -> !row.hidden()).limit(SAMPLE_ROWS).toList();
         List<Row> people = first.stream().filter(row -> row.has(PersonCell::isPerson)).toList();
         return people.isEmpty() ? first : people;
     }
@@ -85,7 +85,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
         List<Row> lines = new ArrayList<>();
         if (header == null) {
             body.stream()
-                    .limit(TOP)
+                    .limit(MAX_HEADER_ROW)
                     .takeWhile(row -> !row.has(PersonCell::isPerson))
                     .filter(row -> row.count() > 1 && !row.hasAmount())
                     .reduce((_, last) -> last)

@@ -125,15 +125,15 @@ public record Row(
 
     private Row composed(int size, IntFunction<Row> rowOf, IntUnaryOperator columnOf) {
         List<String> texts = new ArrayList<>();
-        List<CellStyle> looks = new ArrayList<>();
-        BitSet moved = new BitSet();
+        List<CellStyle> cellStyles = new ArrayList<>();
+        BitSet numberColumns = new BitSet();
         for (int i = 0; i < size; i++) {
             Row source = rowOf.apply(i);
             int column = columnOf.applyAsInt(i);
             texts.add(source.cell(column));
-            looks.add(source.style(column));
-            moved.set(i, column >= 0 && source.numbers.get(column));
+            cellStyles.add(source.style(column));
+            numberColumns.set(i, column >= 0 && source.numbers.get(column));
         }
-        return new Row(index, number, texts, moved, hidden, looks);
+        return new Row(index, number, texts, numberColumns, hidden, cellStyles);
     }
 }

@@ -50,8 +50,8 @@ public final class MarkedRows {
     }
 
     /** Splits off the rows marked as in a legend such as "Red = resigned", to be skipped. */
-    public static Stream<RowGroup> byKey(RowGroup group, List<Row> keys) {
-        for (Row key : keys) {
+    public static Stream<RowGroup> splitByLegend(RowGroup group, List<Row> legends) {
+        for (Row key : legends) {
             boolean hasStar = group.label().contains("*") && key.cell(0).contains("*");
             boolean isColoured = group.kind().equals("coloured");
             Predicate<Row> isAlike = row -> !Collections.disjoint(colours(row), colours(key));
@@ -62,7 +62,7 @@ public final class MarkedRows {
                 List<Row> others = group.rows().stream().filter(fits.negate()).toList();
                 return Stream.concat(
                         Stream.of(new RowGroup(group.id(), label, marked, false)),
-                        byKey(new RowGroup(group.id() + "-x", "", others, true), keys));
+                        splitByLegend(new RowGroup(group.id() + "-x", "", others, true), legends));
             }
         }
         return Stream.of(group);
@@ -73,7 +73,7 @@ public final class MarkedRows {
     }
 
     /** Whether a cell may be a legend for the mark of people without a vote. */
-    public static boolean isKey(String cell) {
+    public static boolean isLegend(String cell) {
         return Hint.GONE.isIn(cell) || (cell.contains("=") && Hint.FORMER.isIn(cell));
     }
 

@@ -30,7 +30,7 @@ public final class Sections {
     private final Predicate<Row> namesPerson;
     private final List<Section> sections = new ArrayList<>();
     private final BitSet titles = new BitSet();
-    private final Map<Integer, List<Integer>> orders = new HashMap<>();
+    private final Map<Integer, List<Integer>> columnOrderByRow = new HashMap<>();
 
     public Sections(
             Table table,
@@ -51,7 +51,7 @@ public final class Sections {
         for (Section section : sections) {
             if (section.header() != null && table.header() != null) {
                 List<Integer> order = order(table.header(), section.header());
-                section.rows().forEach(row -> orders.put(row.index(), order));
+                section.rows().forEach(row -> columnOrderByRow.put(row.index(), order));
             }
         }
     }
@@ -110,7 +110,7 @@ public final class Sections {
                 && !NumberCell.isNumber(text)
                 && (((gap > 0 || isHeader(next)) && !(mayBePerson && PersonCell.isName(text)))
                         || text.matches(".*:|(# |--|==).*")
-                        || (saysGone(text.replaceFirst("[(,].*", ""))));
+                        || (indicatesFormerMembers(text.replaceFirst("[(,].*", ""))));
     }
 
     /** The sections after the first, and the first too if its heading says "former" or similar. */
@@ -121,7 +121,7 @@ public final class Sections {
         for (Section section : sections.size() > 1 ? sections : List.<Section>of()) {
             List<Row> rows = section.rows().stream().map(this::aligned).toList();
             boolean repeats = rows.stream().anyMatch(row -> earlier.contains(row.cell(person)));
-            boolean isGone = saysGone(section.heading());
+            boolean isGone = indicatesFormerMembers(section.heading());
             boolean isMeant =
                     !isGone && !lacksWeights(rows) && (section.header() == null || !repeats);
             if (!earlier.isEmpty() || isGone) {
@@ -146,7 +146,7 @@ public final class Sections {
 
     /** Reorders a row's cells to match the first table's headers, dropping unknown columns. */
     public Row aligned(Row row) {
-        List<Integer> order = orders.get(row.index());
+        List<Integer> order = columnOrderByRow.get(row.index());
         return order == null ? row : row.select(order);
     }
 
@@ -164,7 +164,7 @@ public final class Sections {
         return order;
     }
 
-    private static boolean saysGone(String heading) {
+    private static boolean indicatesFormerMembers(String heading) {
         return Hint.anyIn(heading, Hint.GONE, Hint.FORMER);
     }
 

@@ -32,7 +32,7 @@ public final class StatusColumn {
     private final Column column;
     private final Meaning meaning;
     private final String caption;
-    private final int people;
+    private final int rowCount;
     private final Map<String, List<Row>> byValue = new LinkedHashMap<>();
     private final List<Row> blank = new ArrayList<>();
 
@@ -41,7 +41,7 @@ public final class StatusColumn {
         Meaning unread = column.name().meaning().isName() ? Meaning.NAME : Meaning.IGNORED;
         this.meaning = meaning.decidesVote() ? meaning : unread;
         caption = column.caption();
-        people = rows.size();
+        rowCount = rows.size();
         Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Row row : rows) {
             String written = withoutAddress(row.cell(column.index()));
@@ -61,7 +61,7 @@ public final class StatusColumn {
     /** Returns the groups of rows whose status stands out. Some of them may be empty. */
     public List<RowGroup> groups(LocalDate today) {
         if (meaning.isName() || meaning == Meaning.EMAIL) {
-            return byValue(this::isAnnotatedName, StatusColumn::saysGone);
+            return byValue(this::isAnnotatedName, StatusColumn::indicatesFormerMember);
         }
         if (meaning != Meaning.IGNORED
                 || byValue.isEmpty()
@@ -74,7 +74,7 @@ public final class StatusColumn {
                 && Hint.isPersonal(caption)
                 && !mostly(Hint.ACTIVE::isIn)
                 && !Hint.anyIn(caption, Hint.STATUS, Hint.VOTES, Hint.REMARK)) {
-            return byValue(StatusColumn::saysGone, _ -> true);
+            return byValue(StatusColumn::indicatesFormerMember, _ -> true);
         }
         if (mostly(value -> isYes(value) || isNo(value))
                 && byValue.keySet().stream().noneMatch(value -> value.matches("[2-9]|\\d\\d+"))) {
@@ -88,7 +88,7 @@ public final class StatusColumn {
 
     private boolean isAnnotatedName(String name) {
         return ANNOTATED.matcher(name).find()
-                || saysGone(name)
+                || indicatesFormerMember(name)
                 || Hint.TOTAL.is(name)
                 || (meaning == Meaning.EMAIL && (Hint.FORMER.isIn(name) || Cells.hasDigit(name)));
     }
@@ -104,10 +104,10 @@ public final class StatusColumn {
         if (!entitles && byValue.size() == 1 && blank.isEmpty()) {
             return List.of();
         }
-        if (!entitles && ticked > 0 && 2 * ticked < people) {
-            return byValue(value -> !isNo(value), StatusColumn::saysGone);
+        if (!entitles && ticked > 0 && 2 * ticked < rowCount) {
+            return byValue(value -> !isNo(value), StatusColumn::indicatesFormerMember);
         }
-        Predicate<String> isGone = value -> (entitles && isNo(value)) || saysGone(value);
+        Predicate<String> isGone = value -> (entitles && isNo(value)) || indicatesFormerMember(value);
         List<RowGroup> groups = new ArrayList<>(byValue(value -> !isYes(value), isGone));
         boolean isBlankMeant = !entitles || !rows(StatusColumn::isNo).isEmpty();
         groups.add(group("", "–", ticked > 0 ? blank : List.of(), isBlankMeant));
@@ -115,20 +115,20 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byDate(boolean isEnd, LocalDate today) {
-        List<RowGroup> groups = new ArrayList<>(byValue(StatusColumn::saysGone, _ -> true));
+        List<RowGroup> groups = new ArrayList<>(byValue(StatusColumn::indicatesFormerMember, _ -> true));
         Predicate<String> isPast =
                 value -> DateCell.latest(value).filter(today::isAfter).isPresent();
         List<Row> past = rows(isPast);
-        boolean isRare = 2 * blank.size() >= people;
+        boolean isRare = 2 * blank.size() >= rowCount;
         // In a column with future dates, such as "Renewal", a past date may mean lapsed.
         boolean hasFuture =
                 byValue.keySet().stream()
                         .filter(value -> !NumberCell.isNumber(value) && value.matches(".*\\d{4}.*"))
                         .anyMatch(value ->
                                 DateCell.latest(value).filter(today::isBefore).isPresent());
-        boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < people;
+        boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < rowCount;
         if (isEnd || isRare || hasFuture || tellsYearPaid) {
-            groups.add(group("past", example(past), past, !isEnd || past.size() == people));
+            groups.add(group("past", example(past), past, !isEnd || past.size() == rowCount));
         }
         if (isRare) {
             List<Row> others = rows(isPast.negate());
@@ -138,11 +138,11 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byWords(boolean isEnd) {
-        Predicate<String> isFormer = value -> saysGone(value) || Hint.FORMER.isIn(value);
+        Predicate<String> isFormer = value -> indicatesFormerMember(value) || Hint.FORMER.isIn(value);
         if (mostly(NumberCell::isNumber)
-                && (byValue.size() == people || !Hint.STATUS.isIn(caption))) {
+                && (byValue.size() == rowCount || !Hint.STATUS.isIn(caption))) {
             return byValue(
-                    isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::saysGone);
+                    isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::indicatesFormerMember);
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();
@@ -156,12 +156,12 @@ public final class StatusColumn {
                         ? byValue.size() > 1 || !blank.isEmpty()
                         : (isEnd || caption.isEmpty())
                                 ? !blank.isEmpty() || mostly(value -> value.startsWith("“"))
-                                : 2 * blank.size() > people && !Hint.OFFICE.isIn(caption);
+                                : 2 * blank.size() > rowCount && !Hint.OFFICE.isIn(caption);
         // If most rows share a value, the other rows are exceptions, whatever the header.
         String usual =
                 byValue.entrySet().stream()
                         .filter(one -> one.getValue().size() > 2 && !Hint.OFFICE.isIn(caption))
-                        .filter(one -> 5 * one.getValue().size() >= 3 * people)
+                        .filter(one -> 5 * one.getValue().size() >= 3 * rowCount)
                         .map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(null);
@@ -172,16 +172,16 @@ public final class StatusColumn {
                                 || Hint.anyIn(value, Hint.GONE, Hint.FORMER, Hint.LIMITED)
                                 || DEAD.matcher(value).find()
                                 || value.endsWith("*"),
-                StatusColumn::saysGone);
+                StatusColumn::indicatesFormerMember);
     }
 
     private boolean isStatus() {
-        boolean areCodes = byValue.size() == people && mostly(Cells::hasDigit);
+        boolean areCodes = byValue.size() == rowCount && mostly(Cells::hasDigit);
         return !areCodes
                 && !Hint.VOICE.is(caption)
                 && (Hint.anyIn(caption, Hint.STATUS, Hint.VOTES)
                         || mostly(Hint.ACTIVE::isIn)
-                        || (2 * byValue.size() <= people && Hint.ENTITLED.isIn(caption)));
+                        || (2 * byValue.size() <= rowCount && Hint.ENTITLED.isIn(caption)));
     }
 
     /** "Active" is ordinary, but "no longer active" is not. */
@@ -227,7 +227,7 @@ public final class StatusColumn {
                 > 0;
     }
 
-    private static boolean saysGone(String value) {
+    private static boolean indicatesFormerMember(String value) {
         return DEAD.matcher(value).find() || Hint.GONE.isIn(value);
     }
 

@@ -17,16 +17,16 @@ import java.util.stream.Stream;
  * Detects rows with counts and averages ("figures") too.
  */
 public final class Sums {
-    private static final BigDecimal NEARLY = new BigDecimal("0.9");
+    private static final BigDecimal MIN_RATIO = new BigDecimal("0.9");
 
     private final Map<Row, BigDecimal> amounts;
     private final Predicate<Row> mayBeSum;
-    private final BitSet found = new BitSet();
+    private final BitSet sumRows = new BitSet();
     private final BitSet figures = new BitSet();
     private final List<Row> weighted;
     private final List<BigDecimal> parts;
-    private final BigDecimal ofParts;
-    private final BigDecimal ofAll;
+    private final BigDecimal sumOfParts;
+    private final BigDecimal sumOfAll;
     private final BigDecimal largest;
     private final boolean coverAll;
 
@@ -42,9 +42,9 @@ public final class Sums {
             scan(used, 2);
         }
         weighted = used.stream().filter(amounts::containsKey).toList();
-        parts = weighted.stream().filter(row -> !has(row)).map(this::amount).toList();
-        ofParts = parts.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
-        ofAll = weighted.stream().map(this::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+        parts = weighted.stream().filter(row -> !isSumRow(row)).map(this::amount).toList();
+        sumOfParts = parts.stream().reduce(BigDecimal.ZERO, BigDecimal::add);
+        sumOfAll = weighted.stream().map(this::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
         largest = parts.stream().reduce(BigDecimal.ZERO, BigDecimal::max);
         List.of(used, used.reversed()).forEach(this::scanFigures);
     }
@@ -59,9 +59,9 @@ public final class Sums {
             boolean standsOut = times.getOrDefault(amount(row), 0) == 1;
             if ((standsOut || totals.size() == parts.size())
                     && mayBeSum.test(row)
-                    && (describes(row, totals, 0) || describes(row, totals, start))) {
+                    && (isCountOrMean(row, totals, 0) || isCountOrMean(row, totals, start))) {
                 figures.set(row.index());
-            } else if (amounts.containsKey(row) && !has(row)) {
+            } else if (amounts.containsKey(row) && !isSumRow(row)) {
                 totals.add(totals.getLast().add(amount(row)));
                 continue;
             }
@@ -69,7 +69,7 @@ public final class Sums {
         }
     }
 
-    private boolean describes(Row row, List<BigDecimal> totals, int start) {
+    private boolean isCountOrMean(Row row, List<BigDecimal> totals, int start) {
         BigDecimal own = amount(row);
         BigDecimal count = BigDecimal.valueOf(totals.size() - 1L - start);
         BigDecimal sum = totals.getLast().subtract(totals.get(start));
@@ -85,8 +85,8 @@ public final class Sums {
     }
 
     /** Marks the rows that are sums of enough others. Returns whether the rows end with one. */
-    private boolean scan(List<Row> rows, int fewest) {
-        found.clear();
+    private boolean scan(List<Row> rows, int minRows) {
+        sumRows.clear();
         // Possible group starts: maps the running total to the number of rows so far.
         Map<BigDecimal, Integer> starts = new TreeMap<>(Map.of(BigDecimal.ZERO, 0));
         BigDecimal total = BigDecimal.ZERO;
@@ -97,8 +97,8 @@ public final class Sums {
             BigDecimal amount = amount(row);
             if (amount.signum() > 0) {
                 int length = count - starts.getOrDefault(total.subtract(amount), count);
-                isSum = length >= fewest && mayBeSum.test(row);
-                found.set(row.index(), isSum);
+                isSum = length >= minRows && mayBeSum.test(row);
+                sumRows.set(row.index(), isSum);
                 longest = Math.max(longest, isSum ? length : 0);
                 total = isSum ? total : total.add(amount);
                 count += isSum ? 0 : 1;
@@ -111,28 +111,28 @@ public final class Sums {
         return isSum && longest > 1;
     }
 
-    public boolean has(Row row) {
-        return found.get(row.index());
+    public boolean isSumRow(Row row) {
+        return sumRows.get(row.index());
     }
 
     /** Whether a row is at least 90% of all others, as a rounded or outdated total is. */
     public boolean outweighs(Row row) {
         return parts.size() > 2
                 && amount(row).signum() > 0
-                && isNearly(amount(row), ofParts.subtract(amount(row)));
+                && isNearly(amount(row), sumOfParts.subtract(amount(row)));
     }
 
     /** Whether a row is probably a real total, not a coincidence like a 2 below 1 and 1. */
     public boolean isLikelyTotal(Row row) {
-        return has(row)
+        return isSumRow(row)
                 ? coverAll || amount(row).compareTo(largest) > 0
                 : outweighs(row)
-                        && isNearly(ofAll.subtract(amount(row)), amount(row))
+                        && isNearly(sumOfAll.subtract(amount(row)), amount(row))
                         && (row.equals(weighted.getFirst()) || row.equals(weighted.getLast()));
     }
 
     private static boolean isNearly(BigDecimal amount, BigDecimal least) {
-        return amount.compareTo(least.multiply(NEARLY)) >= 0;
+        return amount.compareTo(least.multiply(MIN_RATIO)) >= 0;
     }
 
     private BigDecimal amount(Row row) {

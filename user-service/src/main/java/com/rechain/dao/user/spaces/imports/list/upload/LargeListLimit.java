@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 /** Allows one workbook or large text to be parsed at a time, since all its cells are in memory. */
 public final class LargeListLimit {
     private static final Semaphore PERMIT = new Semaphore(1, true);
-    private static final int SMALL_TEXT = 200_000;
+    private static final int SMALL_TEXT_BYTES = 200_000;
 
     private LargeListLimit() {}
 
@@ -21,7 +21,7 @@ public final class LargeListLimit {
      * @throws ProblemException {@code unavailable} if the wait is too long
      */
     public static boolean acquire(byte[] content, Duration maxWait) {
-        if (content.length <= SMALL_TEXT && !ListFiles.isArchive(content)) {
+        if (content.length <= SMALL_TEXT_BYTES && !ListFiles.isArchive(content)) {
             return false;
         }
         try {

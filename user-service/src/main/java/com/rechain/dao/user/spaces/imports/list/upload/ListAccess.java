@@ -56,8 +56,8 @@ public class ListAccess {
      * them until the transaction ends.
      */
     @Transactional(TxType.MANDATORY)
-    public Editor requireAgain(SpaceKey key, Editor before) {
-        int decimals = primary.call(c -> WeightScaleRows.hold(c, before.space().id())).decimals();
+    public Editor reauthorize(SpaceKey key, Editor before) {
+        int decimals = primary.call(c -> WeightScaleRows.lockShared(c, before.space().id())).decimals();
         Editor editor = require(key, before.accountId());
         if (decimals != before.space().weightDecimals()) {
             throw new ProblemException(

@@ -105,36 +105,36 @@ class AddressCorrections {
             Invitation old, Address from, Address to, UUID editorId, Instant now) {
         UUID spaceId = old.spaceId();
         Duration validFor =
-                invitations.outlastingMeetings(
+                invitations.lifetimeCoveringMeetings(
                         spaceId, Duration.between(old.sentAt(), old.expiresAt()));
-        Invitation next = invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
+        Invitation replacement = invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
         limits.requireWithinInvitationLimit(spaceId);
-        primary.call(c -> redirectEndedInvitations(c, from, next));
+        primary.call(c -> redirectEndedInvitations(c, from, replacement));
         log.add(
                 spaceId,
                 ChangeLog.Author.person(editorId, now),
-                List.of(new Change(ChangeKind.INVITATION, null, old.id(), next.id())));
-        return new InviteOutcome.Invited(invitations.view(next.id()));
+                List.of(new Change(ChangeKind.INVITATION, null, old.id(), replacement.id())));
+        return new InviteOutcome.Invited(invitations.view(replacement.id()));
     }
 
     /** Points an email's ended invitations, and their earlier corrections, at the new one. */
     private static int redirectEndedInvitations(
-            Connection connection, Address from, Invitation next) throws SQLException {
+            Connection connection, Address from, Invitation replacement) throws SQLException {
         List<UUID> ended =
                 Sql.of(ENDED)
-                        .with(from.mailbox(), next.spaceId())
+                        .with(from.mailbox(), replacement.spaceId())
                         .list(connection, row -> Columns.id(row, 1));
         if (ended.isEmpty()) {
             return 0;
         }
-        int passed = 0;
+        int updated = 0;
         for (String column : List.of("corrected_to", "id")) {
-            passed +=
+            updated +=
                     Sql.of("UPDATE invitation SET corrected_to = ? WHERE " + column + " IN ")
-                            .with(next.id())
+                            .with(replacement.id())
                             .add(Sql.marks(ended.size()), ended.toArray())
                             .update(connection);
         }
-        return passed;
+        return updated;
     }
 }

@@ -149,11 +149,11 @@ public class InvitationResource {
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid InviteRequest request) {
         UUID editor = caller.require().userId();
-        IdempotentRequest once =
+        IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(
                         editor, editor, key, "POST /spaces/" + idOrSlug + "/invitations", request);
         return keys.once(
-                once, () -> respond(invitations.invite(SpaceKey.parse(idOrSlug), editor, request)));
+                idempotentRequest, () -> respond(invitations.invite(SpaceKey.parse(idOrSlug), editor, request)));
     }
 
     @DELETE

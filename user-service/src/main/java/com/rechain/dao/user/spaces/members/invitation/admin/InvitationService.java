@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class InvitationService {
     /** The minimum time before an invitation can be resent. */
-    static final Duration MAIL_PAUSE = Duration.ofMinutes(10);
+    static final Duration MIN_RESEND_INTERVAL = Duration.ofMinutes(10);
 
     private final SpaceService spaces;
     private final Roster roster;
@@ -116,7 +116,7 @@ class InvitationService {
         if (invitee == null) {
             return new UnknownUser();
         }
-        if (isKept(space.id(), invitee)) {
+        if (isReserved(space.id(), invitee)) {
             return new AlreadyMember();
         }
         if (invitee.kind() != InvitationKind.LINK && !mails.allows(space.id(), 1)) {
@@ -165,7 +165,7 @@ class InvitationService {
             return new Closed();
         }
         if (invitation.invitee().kind() != InvitationKind.LINK) {
-            Duration wait = Duration.between(now, invitation.sentAt().plus(MAIL_PAUSE));
+            Duration wait = Duration.between(now, invitation.sentAt().plus(MIN_RESEND_INTERVAL));
             if (wait.isPositive()) {
                 return new TooManyMails(wait);
             }
@@ -202,7 +202,7 @@ class InvitationService {
     }
 
     /** Whether a membership is reserved for the invitee, who would otherwise count twice. */
-    private boolean isKept(UUID spaceId, Invitee invitee) {
+    private boolean isReserved(UUID spaceId, Invitee invitee) {
         return switch (invitee) {
             case Invitee.Account(UUID id) -> kept.forAccount(spaceId, id).isPresent();
             case Invitee.Address(_, String mailbox) ->

@@ -73,11 +73,11 @@ class ResendService {
         if (offerableRoles(space.id(), editorId).isEmpty()) {
             return new NotAllowed();
         }
-        int max = QuarkusTransaction.requiringNew().call(() -> allowed(space.id()));
+        int max = QuarkusTransaction.requiringNew().call(() -> remainingQuota(space.id()));
         return max == 0 ? new TooManyToday() : new Resent(resend(space.id(), editorId, max));
     }
 
-    private int allowed(UUID spaceId) {
+    private int remainingQuota(UUID spaceId) {
         int today = Math.min(mails.remainingToday(spaceId), limits.invitationsLeft(spaceId));
         return Math.min(MAX_PER_REQUEST, today);
     }
@@ -95,9 +95,9 @@ class ResendService {
 
     private int resend(UUID spaceId, UUID editorId, int max) {
         int sent = 0;
-        UUID last = BEFORE_ALL;
+        UUID lastId = BEFORE_ALL;
         while (sent < max) {
-            UUID after = last;
+            UUID after = lastId;
             int batchSize = Math.min(BATCH_SIZE, max - sent);
             Step step =
                     QuarkusTransaction.requiringNew()
@@ -106,7 +106,7 @@ class ResendService {
                 return sent;
             }
             sent += step.sent();
-            last = step.due().getLast().id();
+            lastId = step.due().getLast().id();
         }
         return sent;
     }
@@ -117,7 +117,7 @@ class ResendService {
         if (roles.isEmpty()) {
             return new Step(List.of(), 0);
         }
-        Instant sentUntil = now.minus(InvitationService.MAIL_PAUSE);
+        Instant sentUntil = now.minus(InvitationService.MIN_RESEND_INTERVAL);
         List<Invitation> due =
                 primary.call(c ->
                         InvitationRows.sentUntil(c, spaceId, roles, sentUntil, now, after, max));

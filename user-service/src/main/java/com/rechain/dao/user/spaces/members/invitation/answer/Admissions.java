@@ -60,9 +60,9 @@ class Admissions {
     AnswerOutcome accept(Invitation presented, UUID accountId) {
         Instant now = ledger.lockExisting(presented.spaceId());
         Invitation invitation = usable(presented, now).orElse(null);
-        Optional<MemberView> taken = takeovers.take(presented, accountId, now);
-        if (taken.isPresent()) {
-            return new AnswerOutcome.Joined(taken.get());
+        Optional<MemberView> takenOver = takeovers.take(presented, accountId, now);
+        if (takenOver.isPresent()) {
+            return new AnswerOutcome.Joined(takenOver.get());
         }
         if (invitation == null) {
             return acceptedBefore(presented, accountId).orElseGet(AnswerOutcome.Closed::new);
@@ -71,13 +71,13 @@ class Admissions {
         InvitationAssessment assessment =
                 review.reviewPeople(invitation.spaceId(), List.of(account));
         InvitedPerson person = assessment.person(account);
-        Invitation own = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
+        Invitation personal = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
         boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
         if (isLink) {
             // A personal invitation takes precedence over an open link.
-            return own == null
+            return personal == null
                     ? joinByOpenLink(invitation, person, accountId, now)
-                    : admit(own, own, accountId, now);
+                    : admit(personal, personal, accountId, now);
         }
         if (review.reviewPresented(person, invitation).isPresent()) {
             return obstacle(invitation.spaceId(), person, accountId)
@@ -86,7 +86,7 @@ class Admissions {
         // The link may have gone to another email; the newer invitation's offer applies.
         return admit(
                 invitation,
-                own != null && own.isLaterThan(invitation) ? own : invitation,
+                personal != null && personal.isLaterThan(invitation) ? personal : invitation,
                 accountId,
                 now);
     }

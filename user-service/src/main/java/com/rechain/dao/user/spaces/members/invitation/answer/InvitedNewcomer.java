@@ -33,26 +33,26 @@ record InvitedNewcomer(NewAccount account, @Nullable String password) {
         Handle handle =
                 answers.handle() == null ? null : Handle.parse(answers.handle()).orElse(null);
         if (handle == null) {
-            return mistake("handle", "must have 3 to 32 of the characters a-z, 0-9, _ and -");
+            return invalid("handle", "must have 3 to 32 of the characters a-z, 0-9, _ and -");
         }
         String name =
                 answers.displayName() == null ? "" : WrittenText.cleanLine(answers.displayName());
         if (NAME.check("displayName", name).isPresent()) {
-            return mistake(
+            return invalid(
                     "displayName", "must have 1 to 100 characters and no control characters");
         }
         if (needsPassword && answers.password() == null) {
-            return mistake("password", "must not be null");
+            return invalid("password", "must not be null");
         }
         String locale = answers.locale();
         if (locale != null && !LanguageTag.Check.isTag(locale)) {
-            return mistake("locale", "must be a language tag such as de-CH");
+            return invalid("locale", "must be a language tag such as de-CH");
         }
         NewAccount account = new NewAccount(handle, address, name, locale);
         return new Reading.Complete(new InvitedNewcomer(account, answers.password()));
     }
 
-    private static Reading mistake(String field, String message) {
+    private static Reading invalid(String field, String message) {
         return new Reading.Mistaken(
                 PlatformProblem.MALFORMED_REQUEST
                         .with(field + " " + message + ".")

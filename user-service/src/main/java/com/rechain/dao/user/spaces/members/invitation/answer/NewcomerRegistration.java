@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class NewcomerRegistration {
-    private static final int NUMBERS = 1_000_000;
+    private static final int HANDLE_SUFFIX_BOUND = 1_000_000;
 
     private final AccountService accounts;
     private final RegistrationService registration;
@@ -74,7 +74,7 @@ class NewcomerRegistration {
         return accounts.firstFree(
                 HandleProposal.of(
                         Stream.<@Nullable String>of(name),
-                        ThreadLocalRandom.current().nextInt(NUMBERS)));
+                        ThreadLocalRandom.current().nextInt(HANDLE_SUFFIX_BOUND)));
     }
 
     /**

@@ -63,19 +63,19 @@ public class InviteeListResource {
     private static final Offer DEFAULT_OFFER = new Offer(SpaceRole.MEMBER, null, "");
 
     private final InviteeListService invitations;
-    private final ListAccess spaces;
+    private final ListAccess access;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
     private final Clock clock;
 
     InviteeListResource(
             InviteeListService invitations,
-            ListAccess spaces,
+            ListAccess access,
             IdempotencyKeys keys,
             Clock clock,
             CurrentCaller caller) {
         this.invitations = invitations;
-        this.spaces = spaces;
+        this.access = access;
         this.keys = keys;
         this.clock = clock;
         this.caller = caller;
@@ -176,7 +176,7 @@ public class InviteeListResource {
             @Context HttpHeaders headers,
             InputStream body)
             throws IOException {
-        return show(
+        return buildPreview(
                 idOrSlug,
                 query.options(headers.getMediaType(), null),
                 body.readAllBytes(),
@@ -194,7 +194,7 @@ public class InviteeListResource {
             @QueryParam("rows") @DefaultValue("20") int rows,
             @NotNull @Valid InviteeListRequest request)
             throws IOException {
-        return show(
+        return buildPreview(
                 idOrSlug,
                 query.options(null, request.corrections()),
                 request.content(),
@@ -206,9 +206,9 @@ public class InviteeListResource {
             String idOrSlug, @Nullable String key, ListOptions options, byte[] file, Offer defaults)
             throws IOException {
         SpaceKey space = SpaceKey.parse(idOrSlug);
-        Editor editor = spaces.require(space, caller.require().userId());
+        Editor editor = access.require(space, caller.require().userId());
         PeopleList list = read(file, options, editor);
-        IdempotentRequest once =
+        IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(
                         editor.accountId(),
                         editor.accountId(),
@@ -216,7 +216,7 @@ public class InviteeListResource {
                         "POST /spaces/" + idOrSlug + "/invitation-lists",
                         InviteeListService.lines(list, defaults, editor.space()));
         return keys.once(
-                once, () -> Response.ok(invitations.invite(space, editor, list, defaults)).build());
+                idempotentRequest, () -> Response.ok(invitations.invite(space, editor, list, defaults)).build());
     }
 
     private PeopleList read(byte[] file, ListOptions options, Editor editor) throws IOException {
@@ -228,10 +228,10 @@ public class InviteeListResource {
                 LocalDate.now(clock));
     }
 
-    private ListPreview show(
+    private ListPreview buildPreview(
             String idOrSlug, ListOptions options, byte[] file, Offer defaults, int rows)
             throws IOException {
-        Editor editor = spaces.require(SpaceKey.parse(idOrSlug), caller.require().userId());
+        Editor editor = access.require(SpaceKey.parse(idOrSlug), caller.require().userId());
         PeopleList list = read(file, options, editor);
         return invitations.preview(editor, list, defaults, rows);
     }

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /** Previews and sends the invitations of an uploaded list. */
 @ApplicationScoped
 class InviteeListService {
-    private final ListAccess spaces;
+    private final ListAccess access;
     private final ListPlanner planner;
     private final BulkInvitations invitations;
     private final ListAdditions additions;
@@ -44,7 +44,7 @@ class InviteeListService {
     private final Clock clock;
 
     InviteeListService(
-            ListAccess spaces,
+            ListAccess access,
             ListPlanner planner,
             BulkInvitations invitations,
             ListAdditions additions,
@@ -54,7 +54,7 @@ class InviteeListService {
             SpaceLimits limits,
             Primary primary,
             Clock clock) {
-        this.spaces = spaces;
+        this.access = access;
         this.planner = planner;
         this.invitations = invitations;
         this.additions = additions;
@@ -100,7 +100,7 @@ class InviteeListService {
     @Transactional
     InviteeListView invite(SpaceKey key, Editor uploader, PeopleList list, Offer defaults) {
         additions.lock(uploader.space().id(), list);
-        Editor editor = spaces.requireAgain(key, uploader);
+        Editor editor = access.reauthorize(key, uploader);
         UUID spaceId = editor.space().id();
         limits.requireOpen(spaceId);
         ListPlanner.Plan plan = planner.plan(editor, list, defaults);

@@ -218,7 +218,7 @@ class ListPlanner {
                         .toList();
         Map<PersonReference, InviteeAccount> knownAccounts =
                 primary.call(c -> InviteeLookup.find(c, editor.space().id(), accounts));
-        Map<String, String> places = new HashMap<>();
+        Map<String, String> firstPlaceByPerson = new HashMap<>();
         List<Named> named = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             InviteeLine line = lines.get(i);
@@ -228,7 +228,7 @@ class ListPlanner {
                     known == null
                             ? line.address().map(Invitee.Address::of).orElse(null)
                             : new Invitee.Account(known.accountId());
-            String earlier = places.putIfAbsent(line.identity(), line.place());
+            String earlier = firstPlaceByPerson.putIfAbsent(line.identity(), line.place());
             if (invitee == null) {
                 String message = "must name a user: there is none with the %s %s";
                 list.refuse(

@@ -137,7 +137,7 @@ class ListUpdates {
             ListLine line = one.line();
             Offer before = one.pending().offer();
             Offer after = one.offer();
-            Weight was =
+            Weight weightBefore =
                     InviteeLine.scaled(
                             Objects.requireNonNullElse(before.weight(), defaultWeight),
                             list,
@@ -146,22 +146,22 @@ class ListUpdates {
                     Objects.requireNonNullElse(
                             after.weight(),
                             InviteeLine.scaled(defaultWeight, list, editor.space()));
-            MemberDetails own = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
+            MemberDetails storedDetails = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
             MemberDetails listed = ListedDetails.of(list, line);
             boolean isReplaced = !one.pending().offersTheSameAs(after);
-            boolean takesName =
+            boolean updatesName =
                     one.pending().invitee() instanceof Invitee.Address
                             && (isReplaced
                                     || (list.options().update()
                                             && (before.name() == null
-                                                    || (own.number() != null
-                                                            && own.number()
+                                                    || (storedDetails.number() != null
+                                                            && storedDetails.number()
                                                                     .equals(listed.number())))));
             List<Change> changes = new ArrayList<>();
-            addIfChanged(changes, "weight", was, weight);
+            addIfChanged(changes, "weight", weightBefore, weight);
             addIfChanged(changes, "role", before.role(), after.role());
-            addIfChanged(changes, "name", before.name(), takesName ? after.name() : null);
-            addIfChanged(changes, own, listed);
+            addIfChanged(changes, "name", before.name(), updatesName ? after.name() : null);
+            addIfChanged(changes, storedDetails, listed);
             if (changes.isEmpty() && !isReplaced) {
                 list.skip(line, "invited", "is invited already", null);
             } else {
@@ -177,7 +177,7 @@ class ListUpdates {
                                         after.locale(),
                                         after.message().isEmpty() ? null : after.message(),
                                         null,
-                                        was.toString(),
+                                        weightBefore.toString(),
                                         null,
                                         null,
                                         changes)));

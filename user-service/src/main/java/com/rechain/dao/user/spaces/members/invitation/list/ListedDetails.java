@@ -25,7 +25,7 @@ final class ListedDetails {
         MemberDetails number = new MemberDetails(cell(list, line, Meaning.MEMBER_NUMBER), null);
         MemberDetails address = new MemberDetails(null, address(list, line));
         return Stream.of(number, address)
-                .filter(part -> part.flaw().isEmpty())
+                .filter(part -> part.firstError().isEmpty())
                 .reduce(MemberDetails.NONE, (all, part) -> part.applyTo(all));
     }
 

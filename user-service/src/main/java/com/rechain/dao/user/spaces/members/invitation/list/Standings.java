@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Looks up which people in an uploaded list are members or have a pending invitation. */
 final class Standings {
-    private static final String ADDRESS = "SELECT email FROM account WHERE id = ?";
+    private static final String EMAIL_OF_ACCOUNT = "SELECT email FROM account WHERE id = ?";
 
     private final Map<Invitee, UUID> members = new HashMap<>();
     private final Map<Invitee, Invitation> invitations = new HashMap<>();
@@ -39,8 +39,8 @@ final class Standings {
                         people.stream()
                                 .flatMap(one -> mailbox(one).stream())
                                 .collect(Collectors.toSet()));
-        Optional<String> own =
-                Sql.of(ADDRESS)
+        Optional<String> editorMailbox =
+                Sql.of(EMAIL_OF_ACCOUNT)
                         .with(editor.accountId())
                         .first(connection, row -> row.getString(1))
                         .flatMap(EmailAddress::parse)
@@ -54,7 +54,7 @@ final class Standings {
                     .findFirst()
                     .map(InvitedPerson::accountId)
                     .or(() ->
-                            own.filter(_ -> own.equals(mailbox(one))).map(_ -> editor.accountId()))
+                            editorMailbox.filter(_ -> editorMailbox.equals(mailbox(one))).map(_ -> editor.accountId()))
                     .ifPresent(id -> found.members.put(one, id));
             assessment
                     .valid(one)

@@ -100,7 +100,7 @@ public class BulkInvitations {
         if (!mails.allows(spaceId, due.size())) {
             throw new ProblemException(tooManyMails());
         }
-        Duration validFor = invitations.outlastingMeetings(spaceId, Invitations.DEFAULT_LIFETIME);
+        Duration validFor = invitations.lifetimeCoveringMeetings(spaceId, Invitations.DEFAULT_LIFETIME);
         for (Entry entry : due) {
             Invitation earlier = assessment.valid(entry.invitee()).orElse(null);
             invitations.replace(
@@ -119,7 +119,7 @@ public class BulkInvitations {
                         .collect(Collectors.toSet());
         Map<String, InvitedPerson> answerers =
                 primary.call(c -> new SpaceFacts(c, spaceId).answerers(mailboxes));
-        Set<String> keptFor = keptForAccounts(spaceId, entries, assessment);
+        Set<String> reservedMailboxes = findReservedMailboxes(spaceId, entries, assessment);
         Instant now = clock.instant();
         Set<InvitedPerson> seen = new HashSet<>();
         List<InviteeStatus> statuses = new ArrayList<>();
@@ -131,7 +131,7 @@ public class BulkInvitations {
                             .filter(one -> one.isPendingAt(now))
                             .orElse(null);
             InviteeStatus status =
-                    keptFor.contains(person.mailbox())
+                    reservedMailboxes.contains(person.mailbox())
                             ? InviteeStatus.MEMBER
                             : InviteeStatus.of(
                                     person, answerers.get(mailbox(entry)), pending, entry.offer());
@@ -141,7 +141,7 @@ public class BulkInvitations {
     }
 
     /** The confirmed emails of the listed accounts that have a reserved membership. */
-    private Set<String> keptForAccounts(
+    private Set<String> findReservedMailboxes(
             UUID spaceId, List<Entry> entries, InvitationAssessment assessment) {
         List<String> confirmed =
                 entries.stream()

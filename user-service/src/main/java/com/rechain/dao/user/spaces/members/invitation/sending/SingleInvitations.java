@@ -57,12 +57,12 @@ public class SingleInvitations {
                 && earlier.offersTheSameAs(offer)) {
             return new Sent(invitations.view(earlier.id()), false);
         }
-        Duration time =
+        Duration lifetime =
                 invitee.kind() == InvitationKind.LINK
                         ? validFor
-                        : invitations.outlastingMeetings(spaceId, validFor);
+                        : invitations.lifetimeCoveringMeetings(spaceId, validFor);
         Invitation invitation =
-                invitations.replace(earlier, spaceId, invitee, offer, time, inviter);
+                invitations.replace(earlier, spaceId, invitee, offer, lifetime, inviter);
         limits.requireWithinInvitationLimit(spaceId);
         return new Sent(invitations.view(invitation.id()), true);
     }

@@ -86,11 +86,11 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
                 from,
                 MembershipState.LEFT,
                 new RosterChanges.Reason(from, now, WeightSource.LEFT));
-        Membership own = roster.find(spaceId, accountId).orElse(null);
-        if (own != null && own.isActive()) {
-            changes.change(own.as(role), weight, reason);
+        Membership existing = roster.find(spaceId, accountId).orElse(null);
+        if (existing != null && existing.isActive()) {
+            changes.change(existing.withRole(role), weight, reason);
         } else {
-            changes.add(own, Membership.active(spaceId, accountId, role, now), weight, reason);
+            changes.add(existing, Membership.active(spaceId, accountId, role, now), weight, reason);
         }
     }
 

@@ -40,7 +40,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 class OwnAddresses {
-    private static final Duration MAIL_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MIN_RESEND_INTERVAL = Duration.ofMinutes(10);
 
     private final ListAccess access;
     private final AddresslessMembers members;
@@ -84,9 +84,9 @@ class OwnAddresses {
         Optional<Invitation> before =
                 kept.forMailboxes(spaceId, List.of(to.mailbox())).stream()
                         .findFirst()
-                        .map(found -> requireOf(memberId, found))
+                        .map(found -> requireReservedFor(memberId, found))
                         .flatMap(id -> primary.call(c -> InvitationRows.find(c, id)));
-        if (before.filter(sent -> sent.sentAt().plus(MAIL_PAUSE).isAfter(now)).isPresent()) {
+        if (before.filter(sent -> sent.sentAt().plus(MIN_RESEND_INTERVAL).isAfter(now)).isPresent()) {
             return;
         }
         requireFree(spaceId, to);
@@ -98,7 +98,7 @@ class OwnAddresses {
         }
         String name = members.readdress(spaceId, memberId, to.text(), now);
         String locale = accounts.find(memberId).map(AccountView::locale).orElse(null);
-        invitations.keepFor(
+        invitations.reserveFor(
                 spaceId,
                 memberId,
                 to,
@@ -108,9 +108,9 @@ class OwnAddresses {
         members.logStep(spaceId, memberId, AddresslessMembers.Step.INVITED, editorId, now);
     }
 
-    private static UUID requireOf(UUID memberId, KeptMembership found) {
+    private static UUID requireReservedFor(UUID memberId, KeptMembership found) {
         if (!found.memberId().equals(memberId)) {
-            throw ofAnotherMember();
+            throw addressOfAnotherMember();
         }
         return found.invitationId();
     }
@@ -123,7 +123,7 @@ class OwnAddresses {
                 primary.call(c -> new SpaceFacts(c, spaceId).answerers(Set.of(to.mailbox())))
                         .get(to.mailbox());
         if (state == MembershipState.ACTIVE || (answerer != null && signsInAsMember(answerer))) {
-            throw ofAnotherMember();
+            throw addressOfAnotherMember();
         }
         if (state == MembershipState.BANNED) {
             throw new ProblemException(
@@ -142,7 +142,7 @@ class OwnAddresses {
                 && !accounts.isAddressless(Objects.requireNonNull(person.accountId()));
     }
 
-    private static ProblemException ofAnotherMember() {
+    private static ProblemException addressOfAnotherMember() {
         return new ProblemException(
                 UserProblem.ALREADY_MEMBER.with(
                         "Another member has this address. Enter it as a shared address instead."));

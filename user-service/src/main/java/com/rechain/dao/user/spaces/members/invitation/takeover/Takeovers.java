@@ -214,7 +214,7 @@ public class Takeovers implements ProvedAddresses {
         if (obstacle.isPresent()) {
             return new Attempt.Refused(obstacle.get());
         }
-        links.revokeAbout(List.of(invitation.id()));
+        links.revokeBySubject(List.of(invitation.id()));
         SpaceRole role =
                 invitation.expiresAt().isAfter(now) && review.isBacked(invitation)
                         ? invitation.offer().role()
@@ -232,7 +232,7 @@ public class Takeovers implements ProvedAddresses {
         members.logStep(spaceId, memberId, AddresslessMembers.Step.TAKEN_OVER, memberId, now);
         if (role != SpaceRole.MEMBER) {
             changes.change(
-                    roster.find(spaceId, memberId).orElseThrow().as(role),
+                    roster.find(spaceId, memberId).orElseThrow().withRole(role),
                     changes.weight(spaceId, memberId, now),
                     offered);
         }

@@ -54,11 +54,11 @@ public class InvitationReview {
      * unanswered ones. Load them under the roster lock.
      */
     @Transactional(TxType.MANDATORY)
-    public List<Invitation> keepValid(UUID spaceId, List<Invitation> some) {
+    public List<Invitation> keepValid(UUID spaceId, List<Invitation> candidates) {
         List<Invitation> backed =
-                keepBacked(
+                endIfSenderLostRole(
                         spaceId,
-                        some.stream()
+                        candidates.stream()
                                 .filter(one -> one.state() == InvitationState.PENDING)
                                 .toList());
         InvitationAssessment assessment =
@@ -104,18 +104,18 @@ public class InvitationReview {
     }
 
     /** Ends the invitations whose sender can no longer grant their role; returns the others. */
-    List<Invitation> keepBacked(UUID spaceId, List<Invitation> some) {
-        if (some.isEmpty()) {
-            return some;
+    List<Invitation> endIfSenderLostRole(UUID spaceId, List<Invitation> candidates) {
+        if (candidates.isEmpty()) {
+            return candidates;
         }
         Function<UUID, InvitationSender> senders =
-                primary.call(c -> new SpaceFacts(c, spaceId).senders(some));
+                primary.call(c -> new SpaceFacts(c, spaceId).senders(candidates));
         Predicate<Invitation> isBacked =
                 one -> InvitationRules.isBacked(one, senders.apply(one.invitedBy()));
         invitations.end(
-                some.stream().filter(isBacked.negate()).map(Invitation::id).toList(),
+                candidates.stream().filter(isBacked.negate()).map(Invitation::id).toList(),
                 InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));
-        return some.stream().filter(isBacked).toList();
+        return candidates.stream().filter(isBacked).toList();
     }
 
     private static boolean isLink(Invitation invitation) {

@@ -47,9 +47,9 @@ class InvitationSweep {
 
     /** Works in batches, so that the roster is locked only briefly. */
     private void sweep(UUID spaceId) {
-        List<Invitation> some = reviewBatch(spaceId, BEFORE_ALL);
-        while (some.size() == BATCH_SIZE) {
-            some = reviewBatch(spaceId, some.getLast().id());
+        List<Invitation> batch = reviewBatch(spaceId, BEFORE_ALL);
+        while (batch.size() == BATCH_SIZE) {
+            batch = reviewBatch(spaceId, batch.getLast().id());
         }
     }
 
@@ -57,13 +57,13 @@ class InvitationSweep {
         return QuarkusTransaction.requiringNew()
                 .call(() -> {
                     ledger.lockExisting(spaceId);
-                    List<Invitation> some =
+                    List<Invitation> batch =
                             primary.call(c ->
                                     Sql.of(NEXT)
                                             .with(spaceId, after, BATCH_SIZE)
                                             .list(c, InvitationRows::invitation));
-                    review.keepValid(spaceId, some);
-                    return some;
+                    review.keepValid(spaceId, batch);
+                    return batch;
                 });
     }
 }

@@ -91,7 +91,7 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
      * account may have another email address.
      */
     public Map<String, InvitedPerson> answerers(Set<String> mailboxes) throws SQLException {
-        List<Answer> answers = in(Sql.of(ANSWERED).with(spaceId), mailboxes, SpaceFacts::answer);
+        List<Answer> answers = selectInBatches(Sql.of(ANSWERED).with(spaceId), mailboxes, SpaceFacts::answer);
         answers.sort(Comparator.comparing(Answer::at));
         Map<Invitee, InvitedPerson> people = people(answers.stream().map(Answer::by).toList());
         Map<String, InvitedPerson> last = new HashMap<>();
@@ -121,7 +121,7 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
         byKey.remove("");
         byKey.remove(null);
         Sql select = Sql.of(UNANSWERED.formatted(column)).with(spaceId);
-        for (Invitation one : in(select, byKey.keySet(), InvitationRows::invitation)) {
+        for (Invitation one : selectInBatches(select, byKey.keySet(), InvitationRows::invitation)) {
             InvitedPerson person =
                     Objects.requireNonNull(
                             byKey.get(key.apply(InvitedPerson.unknown(one.invitee()))));
@@ -134,19 +134,19 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
             throws SQLException {
         Set<UUID> ids = invitations.stream().map(Invitation::invitedBy).collect(Collectors.toSet());
         Map<UUID, InvitationSender> accounts = new HashMap<>();
-        in(Sql.of(SENDERS).with(spaceId), ids, row -> Map.entry(Columns.id(row, "id"), sender(row)))
+        selectInBatches(Sql.of(SENDERS).with(spaceId), ids, row -> Map.entry(Columns.id(row, "id"), sender(row)))
                 .forEach(one -> accounts.put(one.getKey(), one.getValue()));
         return id -> accounts.getOrDefault(id, new InvitationSender.Proposal());
     }
 
     private List<InvitedPerson> people(String column, Set<?> values) throws SQLException {
-        return in(
+        return selectInBatches(
                 Sql.of(PEOPLE.formatted(column)).with(spaceId, spaceId),
                 values,
                 SpaceFacts::person);
     }
 
-    private <T> List<T> in(Sql select, Set<?> values, SqlFunction<ResultSet, T> form)
+    private <T> List<T> selectInBatches(Sql select, Set<?> values, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         Object[] all = values.toArray();
         List<T> rows = new ArrayList<>();
@@ -156,7 +156,7 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
                     Sql.of("")
                             .add(select)
                             .add(Sql.marks(batch.length), batch)
-                            .list(connection, form));
+                            .list(connection, mapper));
         }
         return rows;
     }

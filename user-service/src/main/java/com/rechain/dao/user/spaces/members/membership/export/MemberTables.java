@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 class MemberTables {
-    private static final int PAGE = 2_000;
+    private static final int PAGE_SIZE = 2_000;
     private static final List<String> COLUMNS =
             List.of("userId", "weight", "role", "displayName", "memberHandle", "joinedAt");
     private static final String ADDRESS = "confirmedEmail";
@@ -109,7 +109,7 @@ class MemberTables {
                 table.row(cells.toArray());
                 last = member.userId();
             }
-        } while (page.size() == PAGE);
+        } while (page.size() == PAGE_SIZE);
     }
 
     private static List<@Nullable Object> cells(
@@ -136,7 +136,7 @@ class MemberTables {
 
     private List<Member> page(UUID spaceId, UUID after) {
         return reads.read(connection ->
-                Sql.of(READ).with(spaceId, after, PAGE).list(connection, MemberTables::member));
+                Sql.of(READ).with(spaceId, after, PAGE_SIZE).list(connection, MemberTables::member));
     }
 
     private static Member member(ResultSet row) throws SQLException {

@@ -42,7 +42,7 @@ public class DelegateRankingCache {
 
     private static final Duration TTL = Duration.ofSeconds(30);
     private static final long MAX_BYTES = 8L << 20;
-    private static final int WARMED = 20;
+    private static final int WARMED_ENTRIES = 20;
     private final TieredCache<Key, DelegateRanking> cache;
     private final ReplicaReads reads;
     private final Freshness freshness;
@@ -71,7 +71,7 @@ public class DelegateRankingCache {
                                 .taggedBy(DelegateRankingCache::tags)
                                 .loadedBy(new SerializedLoader<>(this::load))
                                 .oldWithoutPrimary()
-                                .warmed(WARMED)
+                                .warmed(WARMED_ENTRIES)
                                 .build());
     }
 
@@ -127,24 +127,24 @@ public class DelegateRankingCache {
             UUID spaceId, @Nullable UUID proposalId, @Nullable String topic, int limit) {
         Key asked = new Key(spaceId, proposalId, topic);
         Key key = asked.isWholeSpace() ? asked : reads.read(asked::withoutUnused);
-        long required = freshness.required();
-        DelegateRanking ranking = ranking(key, required);
+        long minVersion = freshness.required();
+        DelegateRanking ranking = ranking(key, minVersion);
         if (!clock.instant().isBefore(ranking.validUntil())) {
             long expired = Micros.of(ranking.validUntil());
-            ranking = ranking(key, Math.max(required, expired));
+            ranking = ranking(key, Math.max(minVersion, expired));
         }
         return ranking.first(limit);
     }
 
-    private DelegateRanking ranking(Key key, long required) {
-        return cache.get(key, required).find().orElseThrow();
+    private DelegateRanking ranking(Key key, long minVersion) {
+        return cache.get(key, minVersion).find().orElseThrow();
     }
 
-    private Versioned<Optional<DelegateRanking>> load(Key key, long required) {
+    private Versioned<Optional<DelegateRanking>> load(Key key, long minVersion) {
         Instant now = clock.instant();
         Versioned<DelegateRanking> found =
                 reads.read(
-                        required,
+                        minVersion,
                         c ->
                                 DelegateRankingRows.top(
                                         c, key.spaceId(), key.occasion(), now, MAX_DELEGATES));

@@ -23,8 +23,8 @@ final class SerializedLoader<K, V> implements Loader<K, V> {
     }
 
     @Override
-    public Versioned<Optional<V>> load(K key, long required) {
-        return loaders.get(Math.floorMod(key.hashCode(), LOCKS)).load(key, required);
+    public Versioned<Optional<V>> load(K key, long minVersion) {
+        return loaders.get(Math.floorMod(key.hashCode(), LOCKS)).load(key, minVersion);
     }
 
     /** Loads the keys of one hash value, one after the other. */
@@ -32,10 +32,10 @@ final class SerializedLoader<K, V> implements Loader<K, V> {
         private @Nullable K lastKey;
         private @Nullable Versioned<Optional<V>> last;
 
-        synchronized Versioned<Optional<V>> load(K key, long required) {
+        synchronized Versioned<Optional<V>> load(K key, long minVersion) {
             Versioned<Optional<V>> loaded = last;
-            if (loaded == null || !key.equals(lastKey) || loaded.version() <= required) {
-                loaded = source.load(key, required);
+            if (loaded == null || !key.equals(lastKey) || loaded.version() <= minVersion) {
+                loaded = source.load(key, minVersion);
                 last = loaded;
                 lastKey = key;
             }

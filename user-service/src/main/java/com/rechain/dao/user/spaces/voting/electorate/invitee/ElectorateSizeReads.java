@@ -44,7 +44,7 @@ public class ElectorateSizeReads implements ElectorateSizes {
                                             row.getLong(2),
                                             invitees.size(),
                                             withWeight,
-                                            differ(
+                                            weightsDiffer(
                                                     invitees,
                                                     Columns.number(row, 3),
                                                     Columns.number(row, 4))))
@@ -52,7 +52,7 @@ public class ElectorateSizeReads implements ElectorateSizes {
         });
     }
 
-    private static boolean differ(List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
+    private static boolean weightsDiffer(List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
         return Stream.concat(
                                 Stream.of(min, max),
                                 invitees.stream().map(one -> one.weight().value()))

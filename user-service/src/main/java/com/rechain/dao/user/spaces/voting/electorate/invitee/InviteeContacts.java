@@ -157,7 +157,7 @@ public class InviteeContacts {
                 email == null && account != null
                         ? account.displayName()
                         : one.latest().offer().name();
-        Contact reader = link == null ? null : reader(one, account, link);
+        Contact reader = link == null ? null : recipient(one, account, link);
         return new InviteeContact(
                 one.frozenId(),
                 name,
@@ -168,7 +168,7 @@ public class InviteeContacts {
     }
 
     /** The mail recipient; null if the account is suspended or no longer has the link's email. */
-    private static @Nullable Contact reader(
+    private static @Nullable Contact recipient(
             Invited one, @Nullable ContactView account, OpenLink link) {
         if (one.person().accountId() == null) {
             return new Contact(

@@ -95,11 +95,11 @@ final class OpenInvitations {
             throws SQLException {
         List<PersonReference> addresses =
                 rows.stream().map(Row::address).filter(Objects::nonNull).toList();
-        Map<PersonReference, InviteeAccount> holders =
+        Map<PersonReference, InviteeAccount> accountsByEmail =
                 InviteeLookup.find(connection, spaceId, addresses);
         Map<UUID, UUID> accounts = new HashMap<>();
         for (Row row : rows) {
-            InviteeAccount holder = holders.get(row.address());
+            InviteeAccount holder = accountsByEmail.get(row.address());
             if (row.accountId() != null) {
                 accounts.put(row.id(), row.accountId());
             } else if (holder != null) {

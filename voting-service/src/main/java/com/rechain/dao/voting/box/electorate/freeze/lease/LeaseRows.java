@@ -13,25 +13,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The SQL that takes, renews and releases the lease of an electorate. */
 public final class LeaseRows {
-    private static final String FREE =
+    private static final String DUE_AND_UNLEASED =
             "state = 'WAITING' AND next_attempt_at < ? AND (lease_until IS NULL OR lease_until < ?)";
     // Several leases are read at once, because other instances may take the first ones.
     public static final int BATCH_SIZE = 8;
 
     private static final String DUE =
             "SELECT proposal_id, space_id, taken_at, attempts, weight_decimals FROM electorate WHERE %s AND of_holders = ? ORDER BY next_attempt_at LIMIT ?"
-                    .formatted(FREE);
+                    .formatted(DUE_AND_UNLEASED);
     private static final String ANY_DUE =
-            "SELECT 1 FROM electorate WHERE %s AND of_holders = ?".formatted(FREE);
+            "SELECT 1 FROM electorate WHERE %s AND of_holders = ?".formatted(DUE_AND_UNLEASED);
     private static final String TAKE =
             "UPDATE electorate SET lease_owner = ?, lease_until = ?, attempts = attempts + 1 WHERE proposal_id = ? AND attempts = ? AND %s"
-                    .formatted(FREE);
-    private static final String KEEP =
+                    .formatted(DUE_AND_UNLEASED);
+    private static final String RENEW =
             """
             UPDATE electorate SET lease_until = ?
             WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
             """;
-    private static final String GIVE_BACK =
+    private static final String RELEASE =
             """
             UPDATE electorate SET lease_owner = NULL, lease_until = NULL, next_attempt_at = ?, waiting_for = ?
             WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
@@ -85,7 +85,7 @@ public final class LeaseRows {
      * @throws LeaseLostException if the lease is lost
      */
     static void renew(Connection connection, Lease lease, Instant until) throws SQLException {
-        if (Sql.of(KEEP).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
+        if (Sql.of(RENEW).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
             throw new LeaseLostException(lease.proposalId());
         }
     }
@@ -93,7 +93,7 @@ public final class LeaseRows {
     public static int release(
             Connection connection, Lease lease, Instant nextAttempt, @Nullable WaitingFor reason)
             throws SQLException {
-        return Sql.of(GIVE_BACK)
+        return Sql.of(RELEASE)
                 .with(nextAttempt, reason, lease.proposalId(), lease.owner())
                 .update(connection);
     }

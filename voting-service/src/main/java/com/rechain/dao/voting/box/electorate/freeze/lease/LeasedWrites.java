@@ -41,11 +41,11 @@ public final class LeasedWrites {
         this.clock = clock;
     }
 
-    public <T> void writeInChunks(List<T> all, Writing<T> writing) {
-        for (int from = 0; from < all.size(); from += chunkSize) {
+    public <T> void writeInChunks(List<T> items, Writing<T> writing) {
+        for (int from = 0; from < items.size(); from += chunkSize) {
             buffered.add(
                     new Waiting<>(
-                            writing, all.subList(from, Math.min(all.size(), from + chunkSize))));
+                            writing, items.subList(from, Math.min(items.size(), from + chunkSize))));
             if (buffered.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
                 transact(_ -> 0);
             }

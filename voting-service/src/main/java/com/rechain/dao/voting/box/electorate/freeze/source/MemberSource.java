@@ -35,7 +35,7 @@ public final class MemberSource implements ElectorateSource {
     private final Box box;
     private final MemberTerms terms;
     private final int pageSize;
-    private final ElectoratePage first;
+    private final ElectoratePage firstPage;
     private final VoteScale scale;
     private final List<FrozenInvitee> invitees;
 
@@ -48,11 +48,11 @@ public final class MemberSource implements ElectorateSource {
         this.box = box;
         this.terms = terms;
         this.pageSize = pageSize;
-        first = read(null);
+        firstPage = read(null);
         scale =
                 box.rules().oneMemberOneVote()
                         ? VoteScale.ofOneVoteEach(lease.fixedDecimals())
-                        : VoteScale.of(lease.fixedDecimals(), first);
+                        : VoteScale.of(lease.fixedDecimals(), firstPage);
         invitees = box.rules().inviteesEligible() ? readInvitees() : List.of();
     }
 
@@ -91,7 +91,7 @@ public final class MemberSource implements ElectorateSource {
             return FrozenFlows.NONE;
         }
         Map<UUID, List<Delegation>> inForce = new HashMap<>();
-        if (terms.takesStandingDelegations() && !Boolean.FALSE.equals(first.hasDelegations())) {
+        if (terms.takesStandingDelegations() && !Boolean.FALSE.equals(firstPage.hasDelegations())) {
             // A second round begins at once, so members cannot delegate for it. Use the first
             // round's delegations, as they stand when the second round starts.
             Occasion vote = new Occasion(terms.firstRound().orElse(box.proposalId()), box.labels());
@@ -103,8 +103,8 @@ public final class MemberSource implements ElectorateSource {
 
     private FrozenFlows flows(Map<UUID, List<Delegation>> inForce, Runnable keepLease) {
 
-        Set<UUID> concerned = new HashSet<>(inForce.keySet());
-        inForce.values().forEach(some -> some.forEach(edge -> concerned.add(edge.delegateId())));
+        Set<UUID> delegatorsAndDelegates = new HashSet<>(inForce.keySet());
+        inForce.values().forEach(some -> some.forEach(edge -> delegatorsAndDelegates.add(edge.delegateId())));
         Map<UUID, BigInteger> own = new HashMap<>();
         // A cap is a share of all weight, which includes the invitees' weight.
         BigInteger total =
@@ -118,7 +118,7 @@ public final class MemberSource implements ElectorateSource {
             for (Entry entry : page.entries()) {
                 BigInteger weight = new BigInteger(entry.weight());
                 total = total.add(weight);
-                if (concerned.contains(entry.userId())) {
+                if (delegatorsAndDelegates.contains(entry.userId())) {
                     own.put(entry.userId(), weight);
                 }
             }
@@ -155,7 +155,7 @@ public final class MemberSource implements ElectorateSource {
     }
 
     private ElectoratePage page(@Nullable UUID after) {
-        return after == null ? first : read(after);
+        return after == null ? firstPage : read(after);
     }
 
     private ElectoratePage read(@Nullable UUID after) {

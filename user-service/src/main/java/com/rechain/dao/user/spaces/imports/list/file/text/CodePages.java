@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /** Detects and decodes legacy encodings such as Windows-1252, which files do not declare. */
 public final class CodePages {
     /** The encoding that Excel writes in western Europe and America. */
-    static final Charset USUAL = Charset.forName("windows-1252");
+    static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     private static final String OFFERED =
             """
@@ -19,16 +19,16 @@ public final class CodePages {
             windows-1257 x-MacRoman IBM850 GB18030 Big5 windows-31j EUC-KR x-windows-874\
             """;
 
-    /** Each byte as a character of {@link #USUAL}. Its five gaps become control characters. */
+    /** Each byte as a character of {@link #WINDOWS_1252}. Its five gaps become control characters. */
     private static final String CHARACTERS =
             IntStream.range(0, 256)
                     .mapToObj(code ->
-                            new String(new byte[] {(byte) code}, USUAL)
+                            new String(new byte[] {(byte) code}, WINDOWS_1252)
                                     .replace('\uFFFD', (char) code))
                     .collect(Collectors.joining());
 
     /** Matches garbled text that results from decoding another code page as Windows-1252. */
-    private static final Pattern UNLIKELY =
+    private static final Pattern GARBLED =
             Pattern.compile(
                     String.join(
                             "|",
@@ -43,7 +43,7 @@ public final class CodePages {
 
     private CodePages() {}
 
-    /** Decodes {@code file} as {@link #USUAL}, reversibly: every byte maps to a character. */
+    /** Decodes {@code file} as {@link #WINDOWS_1252}, reversibly: every byte maps to a character. */
     static String guess(byte[] file) {
         StringBuilder text = new StringBuilder(file.length);
         for (byte code : file) {
@@ -53,8 +53,8 @@ public final class CodePages {
     }
 
     /** Whether a cell that was read by {@link #guess} is probably in another code page. */
-    public static boolean isUnlikely(String cell) {
-        return UNLIKELY.matcher(cell).find();
+    public static boolean isGarbled(String cell) {
+        return GARBLED.matcher(cell).find();
     }
 
     /** Decodes a garbled cell in each code page that fits. The keys are the code page names. */

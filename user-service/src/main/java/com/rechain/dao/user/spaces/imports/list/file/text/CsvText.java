@@ -25,18 +25,18 @@ record CsvText(String rows, int firstLine, char separator) {
 
     // On a tie the earlier one wins. Commas come late because names and numbers contain them.
     private static final String SEPARATORS = "\t;|,؛،";
-    private static final int SAMPLE = 200;
+    private static final int SAMPLE_LINES = 200;
 
     // A first line such as sep=; tells Excel the separator.
-    private static final Pattern NAMED =
+    private static final Pattern SEPARATOR_LINE =
             Pattern.compile("\"?sep=([,;\t|])\"?(\r\n|\r|\n)", Pattern.CASE_INSENSITIVE);
 
     static CsvText of(String text) {
-        Matcher named = NAMED.matcher(text);
+        Matcher named = SEPARATOR_LINE.matcher(text);
         if (named.lookingAt()) {
             return new CsvText(text.substring(named.end()), 2, named.group(1).charAt(0));
         }
-        List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(SAMPLE).toList();
+        List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_LINES).toList();
         // Below a lone "Name", commas belong to the names.
         if (!text.contains("@")
                 && !lines.isEmpty()
@@ -75,7 +75,7 @@ record CsvText(String rows, int firstLine, char separator) {
         List<ColumnName> names =
                 cells.stream().map(ColumnName::of).filter(ColumnName::isExact).toList();
         if (separator != BLANK && names.stream().anyMatch(name -> name.meaning().isPerson())) {
-            return 10 * SAMPLE * names.size();
+            return 10 * SAMPLE_LINES * names.size();
         }
         if (cells.stream().anyMatch(PersonCell::isPerson)) {
             return 3;

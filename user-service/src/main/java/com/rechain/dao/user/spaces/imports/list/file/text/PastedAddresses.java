@@ -33,7 +33,7 @@ final class PastedAddresses {
     /** The text between two separators. {@code end} is the one after it; empty at a line's end. */
     private record Piece(int line, String text, String end) {
         boolean isRecipient() {
-            return isNamed(text) || (text.contains("<") && text.contains("@"));
+            return isAddressOrHandle(text) || (text.contains("<") && text.contains("@"));
         }
     }
 
@@ -52,13 +52,13 @@ final class PastedAddresses {
             while (piece.find()) {
                 String found = Cells.trim(piece.group(1));
                 addresses += found.contains("@") ? 1 : 0;
-                if ((addresses < 2 && isOfTable(found)) || pieces.size() > RowCollector.MAX_ROWS) {
+                if ((addresses < 2 && isTableCell(found)) || pieces.size() > RowCollector.MAX_ROWS) {
                     return Optional.empty();
                 }
                 add(new Piece(number, found, piece.group(2)), pieces);
             }
         }
-        boolean hasCells = pieces.stream().anyMatch(piece -> isOfTable(piece.text()));
+        boolean hasCells = pieces.stream().anyMatch(piece -> isTableCell(piece.text()));
         if (!hasRecipients(pieces) && (hasCells || !isList(pieces))) {
             return Optional.empty();
         }
@@ -67,7 +67,7 @@ final class PastedAddresses {
         return Optional.of(rows.rows());
     }
 
-    private static boolean isOfTable(String piece) {
+    private static boolean isTableCell(String piece) {
         String cell = piece.replace("\"", "");
         return NumberCell.isNumber(cell) || ColumnName.of(cell).isExact();
     }
@@ -77,7 +77,7 @@ final class PastedAddresses {
             return;
         }
         List<String> words = BLANKS.splitAsStream(piece.text()).toList();
-        if (!isAddress(piece.text()) && words.stream().allMatch(PastedAddresses::isNamed)) {
+        if (!isAddress(piece.text()) && words.stream().allMatch(PastedAddresses::isAddressOrHandle)) {
             words.forEach(word -> pieces.add(new Piece(piece.line(), word, " ")));
         } else if (!pieces.isEmpty() && continues(pieces.getLast(), piece)) {
             Piece start = pieces.removeLast();
@@ -108,7 +108,7 @@ final class PastedAddresses {
         }
         Piece top = pieces.getFirst();
         boolean isHeader = !lines.get(top.line()) && pieces.get(1).line() == top.line();
-        Predicate<Piece> isCell = piece -> isOfTable(piece.text());
+        Predicate<Piece> isCell = piece -> isTableCell(piece.text());
         Predicate<Piece> isBetween = piece -> piece.line() < people.getLast().line();
         boolean withNames = people.getFirst().text().contains("<");
         return (withNames || !isHeader)
@@ -118,7 +118,7 @@ final class PastedAddresses {
     }
 
     private static boolean isList(List<Piece> pieces) {
-        List<Piece> people = pieces.stream().filter(piece -> isNamed(piece.text())).toList();
+        List<Piece> people = pieces.stream().filter(piece -> isAddressOrHandle(piece.text())).toList();
         if (people.isEmpty()) {
             Predicate<String> isName = PersonCell::isName;
             return pieces.size() > 1
@@ -136,7 +136,7 @@ final class PastedAddresses {
         return (severalInLine || withNames) && 3 * others <= people.size() + 1;
     }
 
-    private static boolean isNamed(String text) {
+    private static boolean isAddressOrHandle(String text) {
         return isAddress(text) || (text.startsWith("@") && PersonCell.isTypedHandle(text));
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 record TableText(String text, boolean isGuessed) {
     // Clients often declare these without checking the file.
     private static final Set<Charset> UNCHECKED =
-            Set.of(UTF_8, US_ASCII, ISO_8859_1, CodePages.USUAL);
+            Set.of(UTF_8, US_ASCII, ISO_8859_1, CodePages.WINDOWS_1252);
 
     /**
      * Decodes {@code file}.
@@ -50,7 +50,7 @@ record TableText(String text, boolean isGuessed) {
             return decode(file, declared);
         }
         Utf8Check check = Utf8Check.of(file);
-        boolean isNamed = CodePages.USUAL.equals(declared);
+        boolean isNamed = CodePages.WINDOWS_1252.equals(declared);
         return check.line() == 0 || (check.isMostlyValid() && !isNamed)
                 ? decode(file, UTF_8)
                 : new TableText(CodePages.guess(file), !isNamed);

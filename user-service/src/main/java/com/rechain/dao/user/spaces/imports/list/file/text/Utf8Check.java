@@ -20,19 +20,19 @@ record Utf8Check(int line, boolean isMostlyValid) {
         ByteBuffer in = ByteBuffer.wrap(text);
         CharBuffer out = CharBuffer.allocate(8_192);
         int line = 0;
-        long surplus = 0;
+        long validMinusInvalid = 0;
         CoderResult result;
         do {
             result = decoder.decode(in, out, true);
-            surplus += out.flip().chars().filter(character -> character > 0x7F).count();
+            validMinusInvalid += out.flip().chars().filter(character -> character > 0x7F).count();
             out.clear();
             if (result.isError()) {
-                surplus--;
+                validMinusInvalid--;
                 line = line == 0 ? line(text, in.position()) : line;
                 in.position(in.position() + result.length());
             }
         } while (!result.isUnderflow());
-        return new Utf8Check(line, surplus >= 0);
+        return new Utf8Check(line, validMinusInvalid >= 0);
     }
 
     private static int line(byte[] text, int at) {

@@ -25,7 +25,7 @@ final class VCards {
             Pattern.compile("\\s*BEGIN:VCARD", Pattern.CASE_INSENSITIVE);
 
     // Concatenated files keep their byte-order marks, and may lack their last line break.
-    private static final Pattern JOINT =
+    private static final Pattern CARD_BOUNDARY =
             Pattern.compile("(?i)END:VCARD[\\s\\uFEFF]*+(?=BEGIN:VCARD)");
 
     private VCards() {}
@@ -38,7 +38,7 @@ final class VCards {
         RowCollector rows = new RowCollector();
         rows.add(0, List.of("name", "email", "language"));
         try (VCardReader cards =
-                new VCardReader(JOINT.matcher(text.strip()).replaceAll("END:VCARD\r\n"))) {
+                new VCardReader(CARD_BOUNDARY.matcher(text.strip()).replaceAll("END:VCARD\r\n"))) {
             cards.setDefaultQuotedPrintableCharset(StandardCharsets.UTF_8);
             int number = 1;
             for (VCard card = cards.readNext(); card != null; card = cards.readNext()) {

@@ -40,18 +40,18 @@ final class OdsSheets {
     }
 
     /** Reads all sheets in {@code content.xml}, each up to the row limit for its name. */
-    static List<Sheet> read(XmlCursor content, ToIntFunction<String> wanted)
+    static List<Sheet> read(XmlCursor content, ToIntFunction<String> maxRowsBySheet)
             throws XMLStreamException {
-        return new OdsSheets(content).sheets(wanted);
+        return new OdsSheets(content).sheets(maxRowsBySheet);
     }
 
-    private List<Sheet> sheets(ToIntFunction<String> wanted) throws XMLStreamException {
+    private List<Sheet> sheets(ToIntFunction<String> maxRowsBySheet) throws XMLStreamException {
         List<Sheet> sheets = new ArrayList<>();
         while (xml.nextWithin("document-content")) {
             if (xml.is("style")) {
                 readStyle();
             } else if (xml.is("table")) {
-                sheets.add(sheet(wanted));
+                sheets.add(sheet(maxRowsBySheet));
             }
             if (sheets.size() > RowCollector.MAX_COLUMNS || styles.size() > MAX_STYLES) {
                 throw RowCollector.tooLarge();
@@ -78,10 +78,10 @@ final class OdsSheets {
         styles.put(name, new CellStyle(isStruck, colours.toString(), -1, false));
     }
 
-    private Sheet sheet(ToIntFunction<String> wanted) throws XMLStreamException {
+    private Sheet sheet(ToIntFunction<String> maxRowsBySheet) throws XMLStreamException {
         String name = xml.attribute("name");
         boolean hidden = hiddenStyles.contains(xml.attribute("style-name"));
-        SheetBuilder sheet = new SheetBuilder(wanted.applyAsInt(name));
+        SheetBuilder sheet = new SheetBuilder(maxRowsBySheet.applyAsInt(name));
         columnStyles.clear();
         int number = 1;
         while (xml.nextWithin("table")) {

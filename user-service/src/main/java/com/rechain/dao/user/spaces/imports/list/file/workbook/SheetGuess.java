@@ -31,13 +31,13 @@ final class SheetGuess {
                         && agree(current, SheetGuess::year)
                         && Set.copyOf(people).size() == people.size();
         // A cover sheet has at most one email address, the office's.
-        Comparator<Sheet> byUse =
+        Comparator<Sheet> byRelevance =
                 Comparator.comparing(SheetGuess::isCurrent)
                         .thenComparing(sheet -> addresses(sheet).count() > 1)
                         .thenComparing(SheetGuess::year);
         return areParts
                 ? ListFile.ALL_SHEETS
-                : sheets.stream().max(byUse).map(Sheet::name).orElse("");
+                : sheets.stream().max(byRelevance).map(Sheet::name).orElse("");
     }
 
     /** Drops a cover sheet: a first sheet with no header and at most one email address. */

@@ -23,7 +23,7 @@ public final class Workbooks {
     private static final Duration MAX_XLSX_TIME = Duration.ofSeconds(15);
 
     /** The number of rows sampled from each sheet to see whether it lists people. */
-    private static final int SAMPLE = 50;
+    private static final int SAMPLE_ROWS = 50;
 
     private interface Sheets {
         List<Sheet> read(ToIntFunction<String> wanted) throws IOException, XMLStreamException;
@@ -53,7 +53,7 @@ public final class Workbooks {
             throws IOException, XMLStreamException {
         int[] sampled = {0};
         List<Sheet> sheets =
-                book.read(_ -> ++sampled[0] <= SAMPLE ? SAMPLE : 1).stream()
+                book.read(_ -> ++sampled[0] <= SAMPLE_ROWS ? SAMPLE_ROWS : 1).stream()
                         .filter(sheet -> !sheet.rows().isEmpty())
                         .toList();
         List<String> names = sheets.stream().map(Sheet::name).distinct().toList();
@@ -68,8 +68,8 @@ public final class Workbooks {
                 chosen == null ? likely.stream().map(Sheet::name).toList() : List.of(chosen);
         Sheet taken =
                 takesAll
-                        ? joined(book, SheetGuess.withoutCover(likely))
-                        : whole(book, meant.stream().findFirst().orElse(""));
+                        ? readJoinedSheets(book, SheetGuess.withoutCover(likely))
+                        : readWholeSheet(book, meant.stream().findFirst().orElse(""));
         List<Sheet> offered = sheets.stream().filter(one -> meant.contains(one.name())).toList();
         String best = SheetGuess.of(offered);
         BitSet hidden = taken.hiddenColumns();
@@ -90,7 +90,7 @@ public final class Workbooks {
             return null;
         }
         try {
-            return new ListFile.Register(found.name(), whole(book, found.name()).rows());
+            return new ListFile.Register(found.name(), readWholeSheet(book, found.name()).rows());
         } catch (ProblemException _) {
             // An unreadable extra sheet must not block the import. Its headers still raise a
             // question.
@@ -100,10 +100,10 @@ public final class Workbooks {
     }
 
     private static boolean hasWeights(Sheet sheet) {
-        return sheet.rows().stream().limit(SAMPLE).anyMatch(Row::hasWeightHeader);
+        return sheet.rows().stream().limit(SAMPLE_ROWS).anyMatch(Row::hasWeightHeader);
     }
 
-    private static Sheet whole(Sheets book, String wanted) throws IOException, XMLStreamException {
+    private static Sheet readWholeSheet(Sheets book, String wanted) throws IOException, XMLStreamException {
         Set<String> unread = new HashSet<>(Set.of(wanted));
         return book.read(name -> unread.remove(name) ? Integer.MAX_VALUE : 0).stream()
                 .filter(sheet -> !sheet.rows().isEmpty())
@@ -111,7 +111,7 @@ public final class Workbooks {
                 .orElse(new Sheet("", false, List.of(), new BitSet()));
     }
 
-    private static Sheet joined(Sheets book, List<Sheet> samples)
+    private static Sheet readJoinedSheets(Sheets book, List<Sheet> samples)
             throws IOException, XMLStreamException {
         if (samples.size() > ListFile.MAX_SHEETS) {
             throw FileRefusals.tooLarge(
@@ -120,7 +120,7 @@ public final class Workbooks {
         RowCollector rows = new RowCollector();
         BitSet hiddenColumns = new BitSet();
         for (Sheet sample : samples) {
-            Sheet sheet = whole(book, sample.name());
+            Sheet sheet = readWholeSheet(book, sample.name());
             rows.addTable(sample.name(), sheet.rows());
             hiddenColumns.or(sheet.hiddenColumns());
         }

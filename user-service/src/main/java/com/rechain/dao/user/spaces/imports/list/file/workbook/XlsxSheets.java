@@ -91,13 +91,13 @@ final class XlsxSheets {
     }
 
     /** Reads all sheets, each up to the row limit for its name. */
-    List<Sheet> read(ToIntFunction<String> wanted, Duration maxTime)
+    List<Sheet> read(ToIntFunction<String> maxRowsBySheet, Duration maxTime)
             throws IOException, XMLStreamException {
         long deadline = System.nanoTime() + maxTime.toNanos();
         List<Sheet> sheets = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (Tab tab : tabs) {
-            SheetBuilder sheet = new SheetBuilder(wanted.applyAsInt(tab.name()));
+            SheetBuilder sheet = new SheetBuilder(maxRowsBySheet.applyAsInt(tab.name()));
             ZipArchiveEntry part = find(tab.target()).orElseThrow();
             // Sheets that share a part would multiply the unpacked size.
             if (!seen.add(part.getName())) {
