@@ -62,11 +62,7 @@ function ReauthForm({ onDone }: { onDone(): void }) {
     onDone();
   };
   if (hasPassword === false) {
-    return email ? (
-      <MailSignIn address={email} onDone={onDone} />
-    ) : (
-      <p>{hasMail === false && text("again.none")}</p>
-    );
+    return email ? <MailSignIn address={email} onDone={onDone} /> : <p>{hasMail === false && text("again.none")}</p>;
   }
   return (
     <Form action={text("go-on")} onSubmit={send}>

@@ -27,9 +27,12 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
   const isBlank = value !== null && selectedOptions.length === 0;
   const noneOptionNumber = isElection(system, rules) ? noneOption(rules, choices.length) : null;
   // The ticks that remain when `option` is ticked. "No" excludes candidates; with a limit of one, no old tick stays.
-  const keptWith = (option: number) => selectedOptions.filter((one) => maxApprovals > 1 && one !== noneOptionNumber && option !== noneOptionNumber);
+  const keptWith = (option: number) =>
+    selectedOptions.filter((one) => maxApprovals > 1 && one !== noneOptionNumber && option !== noneOptionNumber);
   const toggle = (option: number) => {
-    const next = selectedOptions.includes(option) ? selectedOptions.filter((one) => one !== option) : [...keptWith(option), option];
+    const next = selectedOptions.includes(option)
+      ? selectedOptions.filter((one) => one !== option)
+      : [...keptWith(option), option];
     // Taking the last tick back is not a blank ballot.
     onChange(next.length === 0 ? null : next.sort((a, b) => a - b));
   };
@@ -59,7 +62,11 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
               <CandidateRow
                 key={option}
                 name={name}
-                label={hasSoleCandidate({ system, rules, choices }) && option !== noneOptionNumber ? text("yes", { name }) : name}
+                label={
+                  hasSoleCandidate({ system, rules, choices }) && option !== noneOptionNumber
+                    ? text("yes", { name })
+                    : name
+                }
                 profile={profiles?.[option - 1]}
                 isWithdrawn={isWithdrawn}
                 input={input}

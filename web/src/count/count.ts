@@ -93,7 +93,9 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
     case "single-choice":
     case "approval": {
       const scores = summed(approvalScores);
-      return isElection(vote.system, rules) ? { ...fillSeats(vote, scores, cast, draw), scores } : decideByTopScore(scores);
+      return isElection(vote.system, rules)
+        ? { ...fillSeats(vote, scores, cast, draw), scores }
+        : decideByTopScore(scores);
     }
     case "weighted":
       return decideByTopScore(weightedScores(groups, options));

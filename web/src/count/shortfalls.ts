@@ -33,7 +33,10 @@ export function shortfalls(
   const all: Shortfall[] = [
     { rule: "MAJORITY", options: voted.filter((one) => checks(one).approval?.holds === false) },
     { rule: "MINIMUM", options: voted.filter((one) => checks(one).minimumApproval?.holds === false) },
-    { rule: votesForNone > 0n ? "DEFAULT_OPTION" : "NO_VOTE", options: tooFew.filter((one) => votes(one) <= votesForNone) },
+    {
+      rule: votesForNone > 0n ? "DEFAULT_OPTION" : "NO_VOTE",
+      options: tooFew.filter((one) => votes(one) <= votesForNone),
+    },
   ];
   return all.filter(({ options }) => options.length > 0);
 }

@@ -79,5 +79,11 @@ export function formatRelative(at: Date, now = new Date()): string {
 /** How long until the relative time reads differently, in milliseconds. */
 export function millisUntilRelativeChange(at: Date, now = new Date()): number {
   const distance = Math.abs(at.getTime() - now.getTime()) / 1000;
-  return (distance < 3 * HOUR_SECONDS ? MINUTE_SECONDS / 4 : distance < 3 * DAY_SECONDS ? 5 * MINUTE_SECONDS : HOUR_SECONDS) * 1000;
+  return (
+    (distance < 3 * HOUR_SECONDS
+      ? MINUTE_SECONDS / 4
+      : distance < 3 * DAY_SECONDS
+        ? 5 * MINUTE_SECONDS
+        : HOUR_SECONDS) * 1000
+  );
 }

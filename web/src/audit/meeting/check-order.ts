@@ -25,7 +25,8 @@ export function spanOf(records: readonly LoggedRecord[], { positions }: Entries,
   const first = (wanted: string) => records.find(({ fields: { kind } }) => kind === wanted);
   const positionOf = (kind: string) => positions[first(kind)?.number ?? -1] ?? Infinity;
   const { startsAt, heldAt } = first("PUBLISHED")?.fields ?? {};
-  const fieldOfNewerVersions = ending === "CANCELED" ? first("CANCELED")?.fields.by : first("ATTENDED")?.fields.removedRows;
+  const fieldOfNewerVersions =
+    ending === "CANCELED" ? first("CANCELED")?.fields.by : first("ATTENDED")?.fields.removedRows;
   return {
     published: positionOf("PUBLISHED"),
     frozen: positionOf("ELECTORATE"),

@@ -61,7 +61,9 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
     parts: parts.map(([name, members]) => [name, weigh(vote, members)]),
     late: late.length > 0 ? [present(presentAtEnd), present([...inPerson])] : null,
   };
-  const byThemselves = [...lastInOrOutLines, ...lastProxyLines].filter(({ by, memberId }) => by === memberId && own.has(by));
+  const byThemselves = [...lastInOrOutLines, ...lastProxyLines].filter(
+    ({ by, memberId }) => by === memberId && own.has(by),
+  );
   const concerned = withGivers(
     vote,
     byThemselves.map(({ by }) => by),

@@ -19,7 +19,8 @@ export function checkLines(
     findings.require(kind !== "PROXY" || (holderId !== null && holderId !== memberId), "proxies", memberId);
     findings.require(kind !== "IN" || notices.at(-1)?.form !== "POSTAL", "attendance", memberId);
     const earlier = undoes !== undefined && undoes <= index ? journal[undoes - 1] : undefined;
-    const isConsistent = undoes === undefined ? !postponed : !!earlier && !undone.has(earlier) && repeats(line, earlier);
+    const isConsistent =
+      undoes === undefined ? !postponed : !!earlier && !undone.has(earlier) && repeats(line, earlier);
     if (earlier) {
       undone.add(earlier);
     }

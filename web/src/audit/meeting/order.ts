@@ -95,4 +95,5 @@ function isPostalTurn([first, ...later]: readonly Vote[], isAfterwards: boolean)
 
 const hasDecided = ({ ending }: Vote) => ending === "DECIDED" || ending === "SEALED";
 
-const breachIfRunning = (votes: readonly Vote[]) => (votes.some(({ ending }) => ending === null) ? "VOTE_RUNNING" : null);
+const breachIfRunning = (votes: readonly Vote[]) =>
+  votes.some(({ ending }) => ending === null) ? "VOTE_RUNNING" : null;

@@ -38,7 +38,8 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const ownEntries = weigh(vote, desk?.ofOwnEntries ?? []);
   const givers = weigh(vote, desk?.ofExcludedHolders ?? []);
   const heads = BigInt(excluded.length) * 10n ** BigInt(records.scale.weightDecimals);
-  const weightOfExcluded = rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
+  const weightOfExcluded =
+    rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
   const statement = statementOf(shown, records.scale, paperVoters.length);
   // Notes a missing count of paper ballots, if some could exist. A postal vote, for example, runs to its scheduled end,
   // and absent members could have mailed one.

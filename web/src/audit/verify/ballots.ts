@@ -89,7 +89,11 @@ export async function checkBallots(
     const weightWhenCast = BigInt(receipt.weight);
     findings.require(await matches(ballot, receipt, vote.id), "ballot", voterId);
     findings.require(!!vote.rules.token || !("signatureHash" in receipt || "signature" in ballot), "ballot", voterId);
-    findings.require(BigInt(ballot.weight) === weight && weight <= weightWhenCast && weightWhenCast <= frozenWeight, "weight", voterId);
+    findings.require(
+      BigInt(ballot.weight) === weight && weight <= weightWhenCast && weightWhenCast <= frozenWeight,
+      "weight",
+      voterId,
+    );
     holders.add(receipt);
     sheet.add(
       receipt,

@@ -35,7 +35,9 @@ export function LinkBallot({
       <Await of={loaded} fallback={<Skeleton rows={3} lines={3} />}>
         {(proposal) => (
           <div class="stack">
-            <FileAccessContext.Provider value={space.visibility === "PRIVATE" ? PRIVATE_FILE_ACCESS : PUBLIC_FILE_ACCESS}>
+            <FileAccessContext.Provider
+              value={space.visibility === "PRIVATE" ? PRIVATE_FILE_ACCESS : PUBLIC_FILE_ACCESS}
+            >
               {resultOnly ? (
                 <LinkResult proposal={proposal} />
               ) : (

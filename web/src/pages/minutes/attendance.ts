@@ -28,7 +28,8 @@ export function attendance(
       ? formatNumber(count)
       : text("people", { number: formatNumber(count), unit, weight: formatAmount(weight, proposal) });
   const represented = eligible.represented ?? participants?.filter(({ proxies }) => proxies.length > 0).length;
-  const rowIfPositive = (name: string, count: string | number = 0) => (Number(count) > 0 ? [[name, formatNumber(count)]] : []);
+  const rowIfPositive = (name: string, count: string | number = 0) =>
+    Number(count) > 0 ? [[name, formatNumber(count)]] : [];
   const rows = [
     [text("eligible"), formatCountAndWeight(eligible.voters, eligible.weight)],
     ...(eligible.present && proposal.meeting?.form !== "POSTAL"

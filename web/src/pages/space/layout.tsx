@@ -69,7 +69,9 @@ export function SpaceLayout({ slug, tab, children }: Props) {
       top={isFirst && <SpaceBanner space={context.space} />}
       above={<SpaceFacts {...context} />}
       lead={isFirst && context.space.about && <SpaceDescription>{context.space.about}</SpaceDescription>}
-      actions={context.member ? ownActions : !invitationQuery.invitation && <JoinPanel {...context} onChange={reloadAll} />}
+      actions={
+        context.member ? ownActions : !invitationQuery.invitation && <JoinPanel {...context} onChange={reloadAll} />
+      }
     >
       {context.space.closed && (
         <Notice icon="lock">
@@ -77,7 +79,9 @@ export function SpaceLayout({ slug, tab, children }: Props) {
           {context.space.closedReason && <p dir="auto">{context.space.closedReason}</p>}
         </Notice>
       )}
-      {invitationQuery.invitation && !context.space.closed && <InvitationNotice of={invitationQuery.invitation} onAnswer={reloadAll} />}
+      {invitationQuery.invitation && !context.space.closed && (
+        <InvitationNotice of={invitationQuery.invitation} onAnswer={reloadAll} />
+      )}
       <Tabs label={context.space.name} tabs={tabs(context, tab)} />
       {children(context)}
     </Page>

@@ -81,7 +81,8 @@ function Findings({
   const [key, setKey] = useState<string | null>(null);
   const [hasOtherVoters, setHasOtherVoters] = useState(false);
   const isOtherKey = key !== null && verified.read?.signer !== key;
-  const withEnteredKey = <Read extends Signed>(found: Verification<Read>) => (key === null ? found : withKey(found, key));
+  const withEnteredKey = <Read extends Signed>(found: Verification<Read>) =>
+    key === null ? found : withKey(found, key);
   const title = vote ? vote.title : (verified.read?.title ?? "");
   const spaceId = (vote ?? verified.read?.votes[0]?.shown)?.result.spaceId;
   const spaceOf = async () => (spaceId && (await spaceNameOf?.(spaceId))) || spaceId || null;

@@ -57,7 +57,12 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
           aria-hidden="true"
         >
           {lanes.map((lane, i) => (
-            <foreignObject key={i} y={(bases[i] ?? 0) - (NAME - CAPTION / 2) * textZoom} width={names} height={NAME * textZoom}>
+            <foreignObject
+              key={i}
+              y={(bases[i] ?? 0) - (NAME - CAPTION / 2) * textZoom}
+              width={names}
+              height={NAME * textZoom}
+            >
               <p class="name" dir="auto">
                 {nameOf(lane, result)}
               </p>
@@ -110,7 +115,11 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
               return weight > 0 ? (
                 <g key={`${i}-${round}`} class="number">
                   {mark && (
-                    <path class="sign-mark" d={MARKS[mark]} transform={`translate(${side(x + 6)} ${y - 5 * textZoom})`} />
+                    <path
+                      class="sign-mark"
+                      d={MARKS[mark]}
+                      transform={`translate(${side(x + 6)} ${y - 5 * textZoom})`}
+                    />
                   )}
                   <text x={side(x + (mark ? 16 : 0))} y={y}>
                     {formatShort(weight / Number(unitWeight(weights)))}

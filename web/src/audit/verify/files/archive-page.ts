@@ -22,7 +22,8 @@ export async function isPageOf(page: string, { title, body, result }: ShownVote,
   ];
   const found = [...page.matchAll(SLOT)].map(([, , value]) => value);
   return (
-    JSON.stringify(found) === JSON.stringify(expected) && (await sha256Hex(page.replace(SLOT, "$1$3"))) === TEMPLATE_HASH
+    JSON.stringify(found) === JSON.stringify(expected) &&
+    (await sha256Hex(page.replace(SLOT, "$1$3"))) === TEMPLATE_HASH
   );
 }
 

@@ -64,8 +64,12 @@ export function withLines(old: AgendaValues, lines: string, { settings }: SpaceF
   const shift = old.items.length - entries.length;
   const at = (i: number, title: string) => (old.items[i]?.line.title === title ? take(old.items[i]) : undefined);
   const firstEditedIndex = entries.findIndex(({ title }, i) => old.items[i]?.line.title !== title);
-  const unmoved = entries.map(({ title }, i) => at(firstEditedIndex < 0 || i < firstEditedIndex ? i : i + shift, title));
-  const moved = entries.map(({ title }, i) => unmoved[i] ?? take([...unmatched].find(({ line }) => line.title === title)));
+  const unmoved = entries.map(({ title }, i) =>
+    at(firstEditedIndex < 0 || i < firstEditedIndex ? i : i + shift, title),
+  );
+  const moved = entries.map(
+    ({ title }, i) => unmoved[i] ?? take([...unmatched].find(({ line }) => line.title === title)),
+  );
   const isOneEdit = shift === 0 && moved.filter((item) => !item).length === 1;
   const items = entries.map(({ title, number }, i): AgendaItem => {
     const item =

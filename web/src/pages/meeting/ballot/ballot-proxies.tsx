@@ -56,7 +56,8 @@ export function BallotProxies({ ballot, seat, terms, set, isReview = false }: Pr
   }
   const hasNoOwnWeight = seat.weight === "0";
   // A proxy holder without own weight casts the last giver's vote with their own ballot.
-  const canVoteSeparately = !isReview && !isSettled && together.length > 0 && (!hasNoOwnWeight || together.length + unnamed > 1);
+  const canVoteSeparately =
+    !isReview && !isSettled && together.length > 0 && (!hasNoOwnWeight || together.length + unnamed > 1);
   const lateGivers = giversOf(seat, terms).filter(({ id }) => !givers.some((giver) => giver.id === id));
   return (
     <>

@@ -64,7 +64,10 @@ function shortfallOf({ quorum }: Rules, counts: Record<Measure, [bigint, bigint]
   const countsPeople = base === "PRESENT" || base === "PRESENT_OR_REPRESENTED";
   const measure = countsPeople ? "PEOPLE" : base === "TURNOUT" ? "IN_PERSON" : "WEIGHT";
   const [has, whole] = counts[measure];
-  const [neededNumerator, neededDenominator] = amount ? [BigInt(amount), 1n] : [whole * BigInt(numerator), BigInt(denominator)];
-  const least = (neededNumerator + (comparison === "GT" ? neededDenominator : neededDenominator - 1n)) / neededDenominator;
+  const [neededNumerator, neededDenominator] = amount
+    ? [BigInt(amount), 1n]
+    : [whole * BigInt(numerator), BigInt(denominator)];
+  const least =
+    (neededNumerator + (comparison === "GT" ? neededDenominator : neededDenominator - 1n)) / neededDenominator;
   return has < least ? { measure, has, least } : null;
 }

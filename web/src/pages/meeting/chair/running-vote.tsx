@@ -58,7 +58,9 @@ export function RunningVote(props: Props) {
       )}
       {vote.closing && hasPaper && <p class="quiet">{text(vote.paper ? "close.with-paper" : "close.without-paper")}</p>}
       {vote.voted < vote.of && <Disclosure title={text("missing")}>{() => <MissingVoters {...props} />}</Disclosure>}
-      {pendingClose && <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => setPendingClose(null)} />}
+      {pendingClose && (
+        <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => setPendingClose(null)} />
+      )}
     </>
   );
 }

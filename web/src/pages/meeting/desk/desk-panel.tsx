@@ -112,7 +112,9 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     <>
       <AttendanceBar live={{ floor }} />
       {!canWrite && <Notice icon="lock">{text(acceptsEntries ? "desk.officers-only" : "desk.closed")}</Notice>}
-      {!acceptsEntries && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && <p>{text("desk.late-proxy")}</p>}
+      {!acceptsEntries && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && (
+        <p>{text("desk.late-proxy")}</p>
+      )}
       {canWrite && isAfterwards && (
         <Notice
           icon="clock"

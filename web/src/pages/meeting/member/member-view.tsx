@@ -62,7 +62,9 @@ export default function MemberView({ live, floor, link }: Props) {
   const facts = <MeetingFacts live={live} state={floor.state} />;
   return (
     <VoterContext.Provider value={{ ...voter, holder: seat?.proxy }}>
-      <FileAccessContext.Provider value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED_FILE_ACCESS : PUBLIC_FILE_ACCESS}>
+      <FileAccessContext.Provider
+        value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED_FILE_ACCESS : PUBLIC_FILE_ACCESS}
+      >
         <div class="stack member-view">
           {seat && <OutboxNotice live={live} seat={seat} />}
           {!isCalled && facts}

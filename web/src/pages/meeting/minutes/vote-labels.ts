@@ -34,7 +34,8 @@ export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
 }
 
 function labelled(votes: readonly Vote[]): LabelledVote[] {
-  const isCountedFirstRound = (vote: Vote) => vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
+  const isCountedFirstRound = (vote: Vote) =>
+    vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
   return votes.map((vote, i) => ({
     vote,
     amendment: null,

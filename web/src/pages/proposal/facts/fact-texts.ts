@@ -56,7 +56,10 @@ export function quorumText(
   const unit = isOfPeople ? voterUnit : "votes";
   const count = isOfPeople ? Number(needed) : Number(needed) / 10 ** (scale.weightDecimals ?? 0);
   const amountText = !isOfPeople && scale.weightUnit ? number : text(`fact.quorum.${unit}`, { count, number });
-  const quorumNeeded = withSide(quorum.base, quorum.comparison === "GT" ? rulesText("share.GT", { much: amountText }) : amountText);
+  const quorumNeeded = withSide(
+    quorum.base,
+    quorum.comparison === "GT" ? rulesText("share.GT", { much: amountText }) : amountText,
+  );
   return counted ? text(counted.reached ? "fact.reached" : "fact.missed", { quorum: quorumNeeded }) : quorumNeeded;
 }
 

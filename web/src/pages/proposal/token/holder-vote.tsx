@@ -110,7 +110,9 @@ function WalletBallot({
         />
       )}
       {/* The weight loads late. Above the options, it would move them while the voter taps one. */}
-      {holder && hasVote(holder) && <HolderWeight proposal={proposal} holder={holder} hasVoted={latestKnownBallot !== null} />}
+      {holder && hasVote(holder) && (
+        <HolderWeight proposal={proposal} holder={holder} hasVoted={latestKnownBallot !== null} />
+      )}
       <p class="row quiet small">
         {address ? (
           <>

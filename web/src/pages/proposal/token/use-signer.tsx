@@ -28,7 +28,8 @@ export function useSigner(proposal: Schemas["Proposal"], isSignedIn: boolean): B
   const contentKey = JSON.stringify([id, title, body, choices, withdrawn, rules, actions, startsAt]);
   const chainId = Number(rules?.token?.chainId);
   const [accountAtMount] = useState(account.value?.id);
-  const resumed = interrupted?.shown === contentKey && interrupted.voterId === accountAtMount ? interrupted.choice : null;
+  const resumed =
+    interrupted?.shown === contentKey && interrupted.voterId === accountAtMount ? interrupted.choice : null;
   const storedRevision = (address: string) =>
     signedBallots(id).find(({ voter }) => voter === address)?.receipt.revision ?? 0;
   return {

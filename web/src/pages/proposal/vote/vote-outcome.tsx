@@ -118,7 +118,9 @@ function LoadedBallot({ proposal }: { proposal: Schemas["Proposal"] }) {
 /** Whether there is no result yet; null until that is known. voting-service knows it before the proposal does. */
 function useIsCounting({ id, state }: Schemas["Proposal"]): boolean | null {
   const lacksResult = (now: string | undefined) => now === "ACTIVE" || now === "TALLYING" || now === "HELD";
-  const { data, problem, reload } = useGet(lacksResult(state) ? "/api/v1/vote-summaries" : null, { query: { id: [id] } });
+  const { data, problem, reload } = useGet(lacksResult(state) ? "/api/v1/vote-summaries" : null, {
+    query: { id: [id] },
+  });
   const isCounting = data ? lacksResult(data.items[0]?.state) : lacksResult(state) && problem === null ? null : false;
   useEffect(() => {
     const timer = isCounting ? setInterval(reload, POLL_INTERVAL_MS) : undefined;

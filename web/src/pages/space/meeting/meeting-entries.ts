@@ -21,7 +21,9 @@ export function meetingEntries(
 ) {
   const entries = new Map(
     meetings
-      .filter(({ state, rehearsal, endsAt }) => state === "NOTICED" && !rehearsal && Date.parse(endsAt) + OVERRUN_MS > now)
+      .filter(
+        ({ state, rehearsal, endsAt }) => state === "NOTICED" && !rehearsal && Date.parse(endsAt) + OVERRUN_MS > now,
+      )
       .map((meeting) => [meeting.id, plannedEntry(meeting, now)]),
   );
   for (const vote of votes) {

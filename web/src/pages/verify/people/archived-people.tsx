@@ -49,7 +49,12 @@ export default function ArchivedPeople({ source, isAnchored, loadNames, onCompar
                 <div class="stack">
                   <p>{text("voters.word")}</p>
                   {!loadNames && (
-                    <FileField label={text("names")} hint={text("names.hint")} read={readNames} onRead={setNamesFromFile} />
+                    <FileField
+                      label={text("names")}
+                      hint={text("names.hint")}
+                      read={readNames}
+                      onRead={setNamesFromFile}
+                    />
                   )}
                   <VoterList rolls={rolls} names={names} />
                   <p class="row" data-no-report>

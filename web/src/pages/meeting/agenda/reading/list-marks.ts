@@ -20,7 +20,8 @@ export const INNER = "inner";
 export function withMarks(lines: readonly Line[]): MarkedLine[] {
   const all = lines.flatMap(({ text }, at) => marksOf(text).map((mark) => ({ ...mark, at })));
   const marked = lines.map((line): MarkedLine => ({ ...line, mark: null, level: "" }));
-  const undecided = (...forms: Mark["form"][]) => all.filter(({ at, form }) => forms.includes(form) && !marked[at]?.mark);
+  const undecided = (...forms: Mark["form"][]) =>
+    all.filter(({ at, form }) => forms.includes(form) && !marked[at]?.mark);
   const accept = (marks: readonly Candidate[], levelOf: (mark: Mark, line: Line) => string) => {
     for (const mark of marks) {
       const line = lines[mark.at] as Line;

@@ -40,7 +40,12 @@ export function AmendmentButton({
   const { id } = live.meeting;
   const send = async ({ title = "", body = "", choices, moverId }: FormValues) => {
     const options = choices?.split("\n").flatMap((line) => line.trim() || []);
-    const wording = { ...(hashesAtOpening.current ?? currentHashes), title, body, ...(options && { choices: options }) };
+    const wording = {
+      ...(hashesAtOpening.current ?? currentHashes),
+      title,
+      body,
+      ...(options && { choices: options }),
+    };
     const newAmendment = { ...wording, itemId: item.id, ...(moverId && { moverId }) };
     try {
       const { data } = await (amendment

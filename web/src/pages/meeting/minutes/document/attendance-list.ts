@@ -61,7 +61,9 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
     const own = (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" || stopOf(one) > opened);
     const words = own.map((one) => {
       const { holderId } = one.from;
-      const how = holderId ? text(holderAttended(one) ? "by" : "by.absent", { name: nameOf(holderId) }) : text("present");
+      const how = holderId
+        ? text(holderAttended(one) ? "by" : "by.absent", { name: nameOf(holderId) })
+        : text("present");
       return sentences(how, during(one));
     });
     if (own.length === 0) {
@@ -105,7 +107,8 @@ function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null,
     .map(({ decided: { proposal, result } }) => ({ ...result.result.eligible, proposal }));
   const members = BigInt(whole.at(-1)?.voters ?? 0);
   const weighted = whole.findLast(({ proposal }) => !proposal.rules?.oneMemberOneVote);
-  const totalWeight = weighted && unitWeight(weighted.proposal) === unitWeight(records.record) ? BigInt(weighted.weight) : 0n;
+  const totalWeight =
+    weighted && unitWeight(weighted.proposal) === unitWeight(records.record) ? BigInt(weighted.weight) : 0n;
   const weight = attending.reduce((sum, { id }) => sum + (weights?.get(id) ?? 0n), 0n);
   const outOf = (part: bigint, of: bigint, format: (amount: bigint) => string) =>
     of > 0n && part <= of ? text("of", { number: format(part), all: format(of) }) : format(part);

@@ -116,8 +116,11 @@ function quorum(records: MeetingRecords): string {
     bar: decided.result.result.quorum,
   }));
   const decisive = all.filter(({ decided }) => isDecisive(decided));
-  const relevant = decisive.length > 0 ? decisive : all.filter(({ bar }) => ["PRESENT", "PRESENT_WEIGHT"].includes(bar.base));
-  const withQuorumRule = relevant.filter(({ bar }) => bar.base !== "AGAINST" && (bar.right !== "0" || bar.comparison === "GT"));
+  const relevant =
+    decisive.length > 0 ? decisive : all.filter(({ bar }) => ["PRESENT", "PRESENT_WEIGHT"].includes(bar.base));
+  const withQuorumRule = relevant.filter(
+    ({ bar }) => bar.base !== "AGAINST" && (bar.right !== "0" || bar.comparison === "GT"),
+  );
   const missed = withQuorumRule.filter(({ bar }) => !bar.holds);
   if (withQuorumRule.length === 0) {
     return text(relevant.length === 0 ? "quorum.unknown" : "quorum.none");

@@ -34,7 +34,9 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
     return [...paragraphs(sentences(text("canceled", { time }), reason)), ...paragraphs(chairDeclaration)];
   }
   if (!decided || !isDecisive(decided)) {
-    return paragraphs(sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), chairDeclaration));
+    return paragraphs(
+      sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), chairDeclaration),
+    );
   }
   const {
     proposal,
@@ -43,7 +45,9 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   if (isRepeated) {
-    return paragraphs(sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), chairDeclaration));
+    return paragraphs(
+      sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), chairDeclaration),
+    );
   }
   const isMotion = result.system === "basic" || result.system === "optimistic";
   const isPlain = isMotion && !result.sealed && ["APPROVAL", "NO_SUPPORT"].includes(decidedBy);
@@ -60,7 +64,8 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
         turnout(decided, isPlain && vote.excluded.length === 0),
         isMotion && !result.sealed && scoresOf(model),
         // State the result if the chair wrote a custom declaration, which might omit it.
-        (chairDeclaration || result.outcome === "NO_QUORUM" || result.outcome === "TIED") && text("result", { headline }),
+        (chairDeclaration || result.outcome === "NO_QUORUM" || result.outcome === "TIED") &&
+          text("result", { headline }),
         !isPlain && why,
       ),
     ),
@@ -106,7 +111,13 @@ function majority({ proposal: { system, rules } }: DecidedVote): string {
   if (system === "basic" && base === "FOR_AGAINST" && comparison === "GT" && hasShare(1n, 2n)) {
     return text("needed.simple");
   }
-  const named = hasShare(1n, 2n) ? "half" : hasShare(2n, 3n) ? "two-thirds" : hasShare(3n, 4n) ? "three-quarters" : null;
+  const named = hasShare(1n, 2n)
+    ? "half"
+    : hasShare(2n, 3n)
+      ? "two-thirds"
+      : hasShare(3n, 4n)
+        ? "three-quarters"
+        : null;
   const share = named ? text(`share.${named}`) : `${formatNumber(numerator)}/${formatNumber(denominator)}`;
   return text(`needed.${comparison}`, { share, base: text(`base.${base}`) });
 }

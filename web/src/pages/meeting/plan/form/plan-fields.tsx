@@ -46,7 +46,12 @@ export function PlanFields({ values, sent, register, change }: Props) {
   const head = (
     <div class="field-grid">
       <Field {...fieldProps("title")} label={writeText("title")} maxLength={TEXT_LIMITS.title} required />
-      <Field {...fieldProps("convener")} label={text("convener")} placeholder={text("convener.example")} maxLength={200} />
+      <Field
+        {...fieldProps("convener")}
+        label={text("convener")}
+        placeholder={text("convener.example")}
+        maxLength={200}
+      />
     </div>
   );
   const message = (
@@ -54,7 +59,9 @@ export function PlanFields({ values, sent, register, change }: Props) {
       <TextArea {...fieldProps("message")} label={text("message")} maxLength={5000} />
     </FoldedFields>
   );
-  const returnAddress = isPostal && allowsPaper(values) && <Field {...fieldProps("place")} label={text("return-address")} />;
+  const returnAddress = isPostal && allowsPaper(values) && (
+    <Field {...fieldProps("place")} label={text("return-address")} />
+  );
   if (isPostal && sent) {
     return (
       <>

@@ -55,7 +55,9 @@ export function QuorumField({ value, usual, scale, onChange }: Props) {
       <Select
         name="quorum"
         label={writeText("field.quorum")}
-        hint={(chosen < 0 || (chosen === 0 && !defaultLabel)) && <QuorumSentence quorum={value ?? usual} scale={scale} />}
+        hint={
+          (chosen < 0 || (chosen === 0 && !defaultLabel)) && <QuorumSentence quorum={value ?? usual} scale={scale} />
+        }
         value={chosen}
         onChange={({ currentTarget }) => onChange(options[Number(currentTarget.value)]?.[0] ?? null)}
       >

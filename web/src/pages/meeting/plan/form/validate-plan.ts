@@ -25,7 +25,11 @@ export function validatePlan(values: PlanValues): (FieldProblem | null)[] {
       "items",
       text("flaw.items", { found: items.length, most: MAX_ITEMS }),
     ) ??
-      errorIf(!!itemWithLongTitle, "items", text("flaw.title", { number: itemWithLongTitle?.number ?? "", most: TEXT_LIMITS.title })) ??
+      errorIf(
+        !!itemWithLongTitle,
+        "items",
+        text("flaw.title", { number: itemWithLongTitle?.number ?? "", most: TEXT_LIMITS.title }),
+      ) ??
       errorIf(form === "POSTAL" && items.every(({ isHeading }) => isHeading), "items", text("flaw.no-vote")),
     ...items.slice(0, MAX_ITEMS).flatMap((item, i) => validateItem(item, `items[${i}].`)),
     ...validateOfficers(officers),

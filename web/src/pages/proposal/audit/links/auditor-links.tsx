@@ -31,7 +31,8 @@ export function AuditorLinks({ spaceId, zone, scope }: Props) {
   const [createdLink, setCreatedLink] = useState<{ scope: string; address: string } | null>(null);
   const [hasEnded, setEnded] = useState(false);
   const shown = links.data?.filter(({ id }) => !subjectId || id === subjectId) ?? [];
-  const isOffered = scope && links.data && createdLink?.scope !== JSON.stringify(scope) && !(subjectId && shown.length > 0);
+  const isOffered =
+    scope && links.data && createdLink?.scope !== JSON.stringify(scope) && !(subjectId && shown.length > 0);
   const createLink = async (body: Schemas["AuditScope"]) => {
     const { data } = await api.post(ROUTE, { path, body });
     setCreatedLink({ scope: JSON.stringify(body), address: location.origin + data.path });

@@ -51,7 +51,10 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;
   const before: Draft = { choice: isSecret ? null : (ballot?.choice ?? null), reason: ballot?.reason ?? "" };
-  const [savedDraft, setSavedDraft, removeDraft] = useDraft<Draft>(`ballot/${useBallotStorageKey(proposal.id)}`, before);
+  const [savedDraft, setSavedDraft, removeDraft] = useDraft<Draft>(
+    `ballot/${useBallotStorageKey(proposal.id)}`,
+    before,
+  );
   const inMemory = useState({ ...before, choice: signer?.resumed ?? before.choice });
   const [draft, setDraft] = isSecret ? inMemory : [savedDraft, setSavedDraft];
   const { isChecking, encrypt, check } = useEncryption(proposal, signer?.isSignedIn);
@@ -120,7 +123,9 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
       isSameChoice(draft.choice, before.choice) &&
       draft.reason === before.reason &&
       !signer?.hasUnconfirmed();
-    setError(ballotError ? ballotText(ballotError.key, { count: ballotError.count }) : isUnchanged ? text("same") : null);
+    setError(
+      ballotError ? ballotText(ballotError.key, { count: ballotError.count }) : isUnchanged ? text("same") : null,
+    );
     setProblem(null);
     if (ballotError || isUnchanged || isLoading || isSent) {
       return;

@@ -71,7 +71,8 @@ public final class ArchiveReader {
     }
 
     private void verifyChecksums(String computed, String written) {
-        if (!computed.equals(written) || (previousPassChecksums != null && !computed.equals(previousPassChecksums))) {
+        if (!computed.equals(written)
+                || (previousPassChecksums != null && !computed.equals(previousPassChecksums))) {
             throw new BackupException(INCOMPLETE);
         }
         previousPassChecksums = computed;

@@ -48,7 +48,8 @@ final class RestorePreflight {
             executeOrFail(statement, "cannot be changed");
         }
         for (Map.Entry<String, String> table : requirements.definitions().entrySet()) {
-            executeOrFail(asTrialTable(table.getValue()), "does not take the table " + table.getKey());
+            executeOrFail(
+                    asTrialTable(table.getValue()), "does not take the table " + table.getKey());
             sql.execute("DROP TABLE " + TRIAL);
         }
     }

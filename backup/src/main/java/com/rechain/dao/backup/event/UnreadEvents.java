@@ -12,9 +12,9 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Saves the events in Kafka that at least one service has not applied. {@link #recordOffsets} records their
- * offsets while the outbox relays are paused, before the database snapshots begin. So the snapshots
- * include the effects of all earlier events, and their outboxes hold all later ones.
+ * Saves the events in Kafka that at least one service has not applied. {@link #recordOffsets}
+ * records their offsets while the outbox relays are paused, before the database snapshots begin. So
+ * the snapshots include the effects of all earlier events, and their outboxes hold all later ones.
  */
 public final class UnreadEvents implements AutoCloseable {
     private final Map<String, Object> settings;

@@ -65,7 +65,8 @@ final class FolderStorage implements Storage {
         Path folder = Objects.requireNonNull(file.getParent());
         createFolders(root.relativize(folder));
         deleteAbandoned(folder);
-        Path temporary = file.resolveSibling(HIDDEN_PREFIX + file.getFileName() + UNFINISHED_SUFFIX);
+        Path temporary =
+                file.resolveSibling(HIDDEN_PREFIX + file.getFileName() + UNFINISHED_SUFFIX);
         Files.deleteIfExists(temporary);
         Set<StandardOpenOption> create =
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

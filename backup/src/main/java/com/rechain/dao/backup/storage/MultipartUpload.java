@@ -43,7 +43,9 @@ final class MultipartUpload extends PendingFile {
             }
             int bytesToCopy = Math.min(count - written, partSize - bufferedBytes);
             if (bufferedBytes + bytesToCopy > buffer.length) {
-                int larger = Math.max(bufferedBytes + bytesToCopy, Math.min(2 * buffer.length, partSize));
+                int larger =
+                        Math.max(
+                                bufferedBytes + bytesToCopy, Math.min(2 * buffer.length, partSize));
                 buffer = Arrays.copyOf(buffer, larger);
             }
             System.arraycopy(bytes, offset + written, buffer, bufferedBytes, bytesToCopy);

@@ -16,7 +16,9 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     /** The width between the margins of A4, in twentieths of a point. */
     private static final int TEXT_WIDTH = 9_638;
 
-    /** @param uploads the document's uploaded pictures as JPEGs, by file key */
+    /**
+     * @param uploads the document's uploaded pictures as JPEGs, by file key
+     */
     void write(Map<String, byte[]> uploads, DocxPictures pictures) {
         List<List<String>> rows = block.rowsOrNone();
         String text = block.textOrNone();
@@ -56,7 +58,11 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     private void addUserText(String style, String text) {
         int leftToRightMajority = Xhtml.rightwardLetters(text);
         addParagraph(
-                body, style, text, leftToRightMajority == 0 ? isRightToLeft : leftToRightMajority < 0, keepsWithNext);
+                body,
+                style,
+                text,
+                leftToRightMajority == 0 ? isRightToLeft : leftToRightMajority < 0,
+                keepsWithNext);
     }
 
     private DocxElement addParagraph(

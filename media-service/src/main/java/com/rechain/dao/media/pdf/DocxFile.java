@@ -27,7 +27,9 @@ final class DocxFile {
         this.zip = zip;
     }
 
-    /** @param uploads the document's uploaded pictures as JPEGs, by file key */
+    /**
+     * @param uploads the document's uploaded pictures as JPEGs, by file key
+     */
     static byte[] of(PdfRequest request, Map<String, byte[]> uploads)
             throws IOException, ParserConfigurationException, TransformerException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();

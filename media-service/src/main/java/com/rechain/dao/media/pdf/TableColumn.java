@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 
 /**
  * A table column.
+ *
  * @param width relative to the other columns
  * @param hasAmounts whether all cells below the header are numbers
  */

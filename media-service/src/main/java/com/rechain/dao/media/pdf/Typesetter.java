@@ -26,7 +26,9 @@ final class Typesetter {
 
     private Typesetter() {}
 
-    /** @param pictures the document's uploaded pictures as JPEGs, by file key */
+    /**
+     * @param pictures the document's uploaded pictures as JPEGs, by file key
+     */
     static byte[] pdf(PdfRequest request, Map<String, byte[]> pictures)
             throws IOException, ParserConfigurationException {
         ByteArrayOutputStream pdf = new ByteArrayOutputStream();

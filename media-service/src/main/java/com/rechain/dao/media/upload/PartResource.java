@@ -108,7 +108,8 @@ public class PartResource {
             description = "Upload-Offset is where the next part begins.")
     @APIResponse(responseCode = "204", description = "The headers tell how far it is")
     public Response offset(@PathParam("id") UUID id) {
-        return partialUploads.find(id, caller.require().userId())
+        return partialUploads
+                .find(id, caller.require().userId())
                 .map(upload ->
                         withOffset(
                                 Response.noContent()
@@ -199,7 +200,8 @@ public class PartResource {
                         : access.checkUpload(upload.accountId(), spaceId);
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
-                        UploadResource.answer(metrics.measure(() -> partialUploads.complete(upload))));
+                        UploadResource.answer(
+                                metrics.measure(() -> partialUploads.complete(upload))));
     }
 
     private static Response mismatch(long offset) {

@@ -121,7 +121,8 @@ public class CommentReads {
     private Versioned<CommentPage> page(
             UUID proposalId, int limit, @Nullable String cursor, long requiredMicros) {
         Versioned<Page<CommentView>> page =
-                reads.read(requiredMicros, connection -> read(connection, proposalId, limit, cursor));
+                reads.read(
+                        requiredMicros, connection -> read(connection, proposalId, limit, cursor));
         Versioned<DiscussionView> discussion =
                 reads.read(requiredMicros, connection -> Discussions.find(connection, proposalId));
         return new Versioned<>(

@@ -62,10 +62,15 @@ public final class CommentRows {
     /**
      * Removes the text from the discussion.
      *
-     * @param keepForModerators whether moderators can still read it; otherwise earlier texts are removed too
+     * @param keepForModerators whether moderators can still read it; otherwise earlier texts are
+     *     removed too
      */
     static int takeDown(
-            Connection connection, StoredComment comment, UUID by, boolean keepForModerators, Instant now)
+            Connection connection,
+            StoredComment comment,
+            UUID by,
+            boolean keepForModerators,
+            Instant now)
             throws SQLException {
         if (keepForModerators) {
             saveRevision(connection, comment);

@@ -133,9 +133,11 @@ public class CommentService {
         }
         if (comment.deletedAt() == null) {
             // Authors may erase their own text, unless it is hidden or has been reported.
-            boolean keepForModerators = !isAuthor || comment.hiddenAt() != null || isReported(comment);
+            boolean keepForModerators =
+                    !isAuthor || comment.hiddenAt() != null || isReported(comment);
             primary.call(connection ->
-                    CommentRows.takeDown(connection, comment, callerId, keepForModerators, clock.instant()));
+                    CommentRows.takeDown(
+                            connection, comment, callerId, keepForModerators, clock.instant()));
             if (!keepForModerators) {
                 files.forget(comment.proposalId(), comment.id());
             }

@@ -65,7 +65,8 @@ public final class StepOrder {
                 .forEach(vote -> {
                     open(item, vote, !item.votes().contains(vote));
                     if (vote.outcome() != null) {
-                        Ending ending = vote.noBallots() && !isPostal ? Ending.EMPTY : endingWithResult;
+                        Ending ending =
+                                vote.noBallots() && !isPostal ? Ending.EMPTY : endingWithResult;
                         order.ended(
                                 vote.proposalId(),
                                 MeetingVote.CANCELED.equals(vote.outcome())

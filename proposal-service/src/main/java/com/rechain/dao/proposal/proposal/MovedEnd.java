@@ -6,6 +6,7 @@ import java.time.Instant;
 
 /**
  * Records that the end of a vote was moved. The current end is in {@code Wording.endsAt}.
+ *
  * @param scheduledEndsAt the end that was published
  * @param decidedAt when the end was last moved
  */

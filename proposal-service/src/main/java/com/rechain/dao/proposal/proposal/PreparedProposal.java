@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The superclass of {@link Proposal} with everything before the vote: the content ("wording"), the
  * members' signatures that a space can require, and what is frozen at publishing.
+ *
  * <p>All fields are private, because Hibernate only notices changes by the class that declares a
  * field.
  */

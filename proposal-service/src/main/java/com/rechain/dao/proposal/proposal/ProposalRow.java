@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All fields of a proposal as an immutable value. It is made from the entity {@link Proposal}, or
  * read from a database by {@link ProposalRows}.
+ *
  * @param wording the content: texts, choices, rules, voting window and actions
  * @param timeline the fields that decide the state
  * @param movedEnd null unless the end of the vote was moved

@@ -110,7 +110,8 @@ public class ProposalSearch {
 
     private Versioned<PreparedResponse> read(ProposalFilter filter, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Found> found = reads.read(requiredMicros, connection -> find(connection, filter, now));
+        Versioned<Found> found =
+                reads.read(requiredMicros, connection -> find(connection, filter, now));
         if (found.value().outdated()) {
             found = reads.read(ReplicaReads.NEWEST, connection -> find(connection, filter, now));
         }

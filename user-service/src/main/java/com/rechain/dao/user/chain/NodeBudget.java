@@ -7,6 +7,7 @@ import java.time.Duration;
 /**
  * A blockchain RPC client whose calls count against a share of the operator's daily quota. Each
  * purpose has its own share, so daily scans cannot use up the calls that votes need.
+ *
  * @param credits the remaining share, in the units of {@link #creditsFor}
  */
 public record NodeBudget(Nodes nodes, TokenBucket credits) {

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An active account with the fields that decide whether it is a platform operator.
+ *
  * @param hasFormerHandle whether this handle belonged to an operator who closed their account; if
- * so, listing it in the configuration grants nothing
+ *     so, listing it in the configuration grants nothing
  * @param appointedBy null if no operator has appointed this user
  */
 record OperatorAccount(

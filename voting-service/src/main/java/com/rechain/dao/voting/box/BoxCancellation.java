@@ -44,6 +44,7 @@ public final class BoxCancellation {
 
     /**
      * Cancels a box; returns false if it is already closed or canceled. Needs a transaction.
+     *
      * @param by the account that canceled it; null or the all-zero id for the platform
      */
     public static boolean cancel(Connection connection, UUID proposalId, @Nullable UUID by)

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changing part of a vote's ballot box: its state, outcome and voting window.
+ *
  * @param delegated whether the electorate has delegated weight, so that a ballot may take weight
- * from other ballots
+ *     from other ballots
  */
 public record BoxStatus(
         UUID proposalId,

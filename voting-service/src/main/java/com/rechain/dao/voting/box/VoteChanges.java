@@ -22,8 +22,9 @@ import org.jboss.logging.Logger;
 
 /**
  * Announces changed votes to all instances, over the Redis channel of the caches; {@link
- * CacheRegistry#observe} receives the messages. All ballots of a vote within {@link #ANNOUNCE_INTERVAL} share
- * one message. While Redis is down, other instances learn of changes late.
+ * CacheRegistry#observe} receives the messages. All ballots of a vote within {@link
+ * #ANNOUNCE_INTERVAL} share one message. While Redis is down, other instances learn of changes
+ * late.
  */
 @ApplicationScoped
 public class VoteChanges {
@@ -55,7 +56,10 @@ public class VoteChanges {
 
     void start(@Observes StartupEvent event) {
         timer.scheduleWithFixedDelay(
-                this::announce, ANNOUNCE_INTERVAL.toMillis(), ANNOUNCE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                this::announce,
+                ANNOUNCE_INTERVAL.toMillis(),
+                ANNOUNCE_INTERVAL.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     void stop(@Observes ShutdownEvent event) {

@@ -15,7 +15,10 @@ public interface BallotAuthorization {
      * @param idempotencyKey the request's idempotency key, if it has one
      */
     CompletionStage<SubmitOutcome> submit(
-            Box box, @Nullable Caller sender, BallotRequest request, @Nullable String idempotencyKey);
+            Box box,
+            @Nullable Caller sender,
+            BallotRequest request,
+            @Nullable String idempotencyKey);
 
     /** Whether the voter must first check in at the meeting. Used by previews; may block. */
     default boolean mustCheckIn(SubmittedBallot cast) {

@@ -167,7 +167,8 @@ public class BallotService {
     }
 
     private CompletionStage<SubmitOutcome> submitSecret(SubmittedBallot cast, String text) {
-        return secretBallotCheck.check(cast, text)
+        return secretBallotCheck
+                .check(cast, text)
                 .thenCompose(outcome ->
                         switch (outcome) {
                             case CheckOutcome.Valid _ -> write(cast);

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "votes")
 @Produces(MediaType.APPLICATION_JSON)
 public class CastBallotResource {
-    private static final String SIGNATURE_DESCRIPTION = "The signature of the receipt, by a key of /log/keys";
+    private static final String SIGNATURE_DESCRIPTION =
+            "The signature of the receipt, by a key of /log/keys";
 
     private final BoxAccess boxes;
     private final BallotService ballots;

@@ -146,7 +146,9 @@ public class LogResource {
                                         Response.ok(bytes, MediaType.APPLICATION_OCTET_STREAM)
                                                 .header(
                                                         HttpHeaders.CACHE_CONTROL,
-                                                        tile.isFull() ? CACHE_FOREVER : CACHE_BRIEFLY)
+                                                        tile.isFull()
+                                                                ? CACHE_FOREVER
+                                                                : CACHE_BRIEFLY)
                                                 .header(ConditionalResponses.CACHE_TAG, TILES)
                                                 .build()))
                 .orElseGet(() -> notFound("The log has no such tile."));

@@ -90,7 +90,10 @@ public final class KeyRefresh {
 
     private Future<Void> refresh() {
         Instance instance =
-                upstreams.of(Service.USER).roundRobin(roundRobinIndex.getAndIncrement()).orElse(null);
+                upstreams
+                        .of(Service.USER)
+                        .roundRobin(roundRobinIndex.getAndIncrement())
+                        .orElse(null);
         if (instance == null) {
             return Future.succeededFuture();
         }

@@ -30,7 +30,8 @@ public final class UserServiceSessions implements EndedSessionsSource {
         this.client =
                 config.internalSecret()
                         .filter(secret -> !secret.isBlank())
-                        .map(secret -> new EndedSessionsClient(this::nextInstanceUrl, secret, true));
+                        .map(secret ->
+                                new EndedSessionsClient(this::nextInstanceUrl, secret, true));
     }
 
     @Override

@@ -102,7 +102,9 @@ final class AccountConcurrencyLimit {
     /** The pause before {@link #leave}, in nanoseconds; 0 unless the account is flooding. */
     long pauseNanos(UUID account, long elapsedNanos) {
         Line line = lines.get(account);
-        return line != null && line.flooding ? Math.min(PAUSE_FACTOR * elapsedNanos, MAX_PAUSE_NANOS) : 0;
+        return line != null && line.flooding
+                ? Math.min(PAUSE_FACTOR * elapsedNanos, MAX_PAUSE_NANOS)
+                : 0;
     }
 
     /** Releases a request's slot, and admits the next queued request if the limit allows. */

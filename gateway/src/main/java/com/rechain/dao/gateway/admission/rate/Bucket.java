@@ -30,7 +30,10 @@ final class Bucket {
     synchronized long take(long now) {
         tokens.debit(1, now);
         unreportedRequests++;
-        long due = unreportedRequests >= tokens.capacity() / REPORTS_PER_QUOTA ? unreportedRequests : 0;
+        long due =
+                unreportedRequests >= tokens.capacity() / REPORTS_PER_QUOTA
+                        ? unreportedRequests
+                        : 0;
         unreportedRequests -= due;
         return due;
     }

@@ -48,7 +48,9 @@ public final class Buckets implements Subscriber {
                         .build();
     }
 
-    /** @param caller the id of an account or an API token, or an IP network */
+    /**
+     * @param caller the id of an account or an API token, or an IP network
+     */
     record Key(RequestKind kind, Scope scope, String caller) {}
 
     /**

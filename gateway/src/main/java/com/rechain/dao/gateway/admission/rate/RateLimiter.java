@@ -233,7 +233,9 @@ public final class RateLimiter {
                         retryAfterSeconds);
         GatewayResponses.sendProblemAfterBody(
                 call,
-                GatewayProblem.TOO_MANY_REQUESTS.with(detail).retryAfter(Duration.ofSeconds(retryAfterSeconds)));
+                GatewayProblem.TOO_MANY_REQUESTS
+                        .with(detail)
+                        .retryAfter(Duration.ofSeconds(retryAfterSeconds)));
     }
 
     private Counter refusals(RequestKind kind, Scope scope) {

@@ -39,7 +39,8 @@ final class RefusedSignatures {
 
     /** Returns a refusal if over the limit. Otherwise returns null and watches the response. */
     @Nullable Refusal admit(Call call, @Nullable VerifiedToken token) {
-        boolean isLimited = token == null || accountsWithRefusals.getIfPresent(token.userId()) != null;
+        boolean isLimited =
+                token == null || accountsWithRefusals.getIfPresent(token.userId()) != null;
         Refusal refusal = isLimited ? buckets.peek(key(call)) : null;
         if (refusal == null) {
             call.end()

@@ -4,7 +4,6 @@ import com.rechain.dao.gateway.request.route.Priority;
 import com.rechain.dao.gateway.request.route.Route;
 import com.rechain.dao.gateway.request.route.Traffic;
 import io.vertx.core.http.HttpMethod;
-import jakarta.ws.rs.POST;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Set;

@@ -52,7 +52,9 @@ record Freshness(long age, long fresh, long stale, long onError) {
         Duration maxForContent = directives.immutable ? LONGEST_IMMUTABLE : config.longestFresh();
         Duration longest = notFound ? config.longestNegative() : maxForContent;
         long fresh =
-                millis(directives.sharedMaxAge >= 0 ? directives.sharedMaxAge : directives.maxAge, longest);
+                millis(
+                        directives.sharedMaxAge >= 0 ? directives.sharedMaxAge : directives.maxAge,
+                        longest);
         boolean neverStale = notFound || directives.mustRevalidate;
         long stale =
                 neverStale

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
 
 /**
  * A request that waits for a {@link CacheFetch}, with the event loop on which it must continue.
+ *
  * @param purgesBefore the number of cache invalidations when the request arrived; its response must
- * reflect all of them
+ *     reflect all of them
  * @param retries how often the fetched response was already invalidated and was fetched again
  */
 record WaitingRequest(

@@ -120,7 +120,9 @@ public final class CombinedOpenApi {
                 JsonNode present = components.path(kind.getKey()).path(one.getKey());
                 if (!present.isMissingNode() && !present.equals(one.getValue())) {
                     String referencePrefix = "#/components/" + kind.getKey() + "/";
-                    renamings.put(referencePrefix + one.getKey(), referencePrefix + prefix(service) + one.getKey());
+                    renamings.put(
+                            referencePrefix + one.getKey(),
+                            referencePrefix + prefix(service) + one.getKey());
                 }
             }
         }

@@ -58,14 +58,19 @@ final class Names {
         PartMark cacheRules = source.mark();
         profilesById(list)
                 .forEach((id, json) -> {
-                    List<String> tags = cacheRules.tags().stream().filter(t -> t.endsWith(id)).toList();
+                    List<String> tags =
+                            cacheRules.tags().stream().filter(t -> t.endsWith(id)).toList();
                     page.keep(
                             PartKind.PEOPLE.uri(id),
                             new Part(json, List.of(), List.of()),
                             new PartMemory.Source(
                                     source.service(),
                                     source.askedAt(),
-                                    new PartMark(cacheRules.readers(), cacheRules.millis(), false, tags)));
+                                    new PartMark(
+                                            cacheRules.readers(),
+                                            cacheRules.millis(),
+                                            false,
+                                            tags)));
                 });
     }
 

@@ -66,7 +66,8 @@ public final class WebApp {
         return of(contents, "", null);
     }
 
-    private static WebApp of(Map<String, byte[]> contents, String extraDirectives, @Nullable SafeApp safe) {
+    private static WebApp of(
+            Map<String, byte[]> contents, String extraDirectives, @Nullable SafeApp safe) {
         Map<String, LocalPage> files = new HashMap<>();
         contents.forEach((path, content) -> {
             if (!isCompressed(path)) {

@@ -34,7 +34,8 @@ public interface ResponseHandler {
     /** Streams the response to the caller. */
     record ToCaller(Call call) implements ResponseHandler {
         @Override
-        public void writeHeaders(RequestHeaders headers, Call of, MultiMap to, long remainingMillis) {
+        public void writeHeaders(
+                RequestHeaders headers, Call of, MultiMap to, long remainingMillis) {
             headers.write(of, to, remainingMillis);
         }
 

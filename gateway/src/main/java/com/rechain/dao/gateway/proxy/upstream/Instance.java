@@ -37,7 +37,8 @@ public final class Instance implements BalanceTarget {
 
     /**
      * @param usual how long short requests take on the service's instances
-     * @param joinsExisting whether the instance joins existing ones, and so has probably just started
+     * @param joinsExisting whether the instance joins existing ones, and so has probably just
+     *     started
      */
     Instance(
             InstanceAddress address,
@@ -54,7 +55,11 @@ public final class Instance implements BalanceTarget {
         ResilienceConfig.BreakerConfig rules = config.breaker();
         this.breaker = new CircuitBreaker(rules.window(), rules.failureRatio(), rules.pause());
         ResilienceConfig.EjectionConfig ejectionConfig = config.ejection();
-        this.ejection = new Ejection(ejectionConfig.failures(), ejectionConfig.shortest(), ejectionConfig.longest());
+        this.ejection =
+                new Ejection(
+                        ejectionConfig.failures(),
+                        ejectionConfig.shortest(),
+                        ejectionConfig.longest());
         this.slowStart = new SlowStart(config.slowStart(), usual);
         ResilienceConfig.OverloadConfig load = config.overload();
         this.limit =

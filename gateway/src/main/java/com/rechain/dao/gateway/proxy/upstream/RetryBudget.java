@@ -37,6 +37,8 @@ public final class RetryBudget {
 
     /** Spends one retry; returns false if none is left. */
     public boolean trySpend() {
-        return balance.getAndUpdate(current -> current >= UNITS_PER_RETRY ? current - UNITS_PER_RETRY : current) >= UNITS_PER_RETRY;
+        return balance.getAndUpdate(
+                        current -> current >= UNITS_PER_RETRY ? current - UNITS_PER_RETRY : current)
+                >= UNITS_PER_RETRY;
     }
 }

@@ -22,7 +22,8 @@ final class FramedCookies {
 
     static void partition(MultiMap request, MultiMap response) {
         if (!response.contains(HttpHeaders.SET_COOKIE)
-                || request.getAll(HttpHeaders.COOKIE).stream().noneMatch(FRAMED_COOKIE.asPredicate())) {
+                || request.getAll(HttpHeaders.COOKIE).stream()
+                        .noneMatch(FRAMED_COOKIE.asPredicate())) {
             return;
         }
         List<String> cookies = List.copyOf(response.getAll(HttpHeaders.SET_COOKIE));

@@ -104,7 +104,8 @@ public final class Gateway {
         List<String> proxies = config.forwarded().trustedProxies().orElse(List.of());
         this.headers = new RequestHeaders(new TrustedProxies(proxies));
         this.endedSessions = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
-        this.tokens = new TokenCheck(keys, endedSessions::contains, config.auth(), Clock.systemUTC());
+        this.tokens =
+                new TokenCheck(keys, endedSessions::contains, config.auth(), Clock.systemUTC());
         this.buckets = new Buckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
         this.limiter = new RateLimiter(buckets, config.rateLimits(), headers, registry);
         this.metrics = new GatewayMetrics(registry, upstreams);
@@ -271,6 +272,11 @@ public final class Gateway {
         ChannelListener channels =
                 redis == null ? null : new ChannelListener(vertx, redis, subscribers);
         return new BackgroundTasks(
-                upstreams, refresh, endedSessions, readiness, channels, config.services().resolveEvery());
+                upstreams,
+                refresh,
+                endedSessions,
+                readiness,
+                channels,
+                config.services().resolveEvery());
     }
 }

@@ -57,7 +57,9 @@ class SourceMapTest {
 
     @Test
     void anErrorInAFileOfAnotherVersionKeepsItsPlace() {
-        assertThat(BrowserErrorLog.position(new ScriptError("/", "TypeError", "main-OLD.js", 1, 512)))
+        assertThat(
+                        BrowserErrorLog.position(
+                                new ScriptError("/", "TypeError", "main-OLD.js", 1, 512)))
                 .isEqualTo("main-OLD.js:1:512");
     }
 

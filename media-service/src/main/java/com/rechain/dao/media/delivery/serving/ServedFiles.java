@@ -36,14 +36,20 @@ class ServedFiles {
      * @param cacheControl the value of {@code Cache-Control}
      */
     Response of(
-            RequestedFile requested, ReadableFile file, String cacheControl, HttpServerRequest request) {
+            RequestedFile requested,
+            ReadableFile file,
+            String cacheControl,
+            HttpServerRequest request) {
         return file.key().picture() == null
                 ? document(file, cacheControl, request)
                 : picture(requested, file, cacheControl, request);
     }
 
     private Response picture(
-            RequestedFile requested, ReadableFile file, String cacheControl, HttpServerRequest request) {
+            RequestedFile requested,
+            ReadableFile file,
+            String cacheControl,
+            HttpServerRequest request) {
         Format format = requested.formatFor(request.getHeader(HttpHeaders.ACCEPT));
         String name = "%s-%d.%s".formatted(file.id(), requested.width(), format.suffix());
         ResponseBuilder response = response(name, cacheControl);

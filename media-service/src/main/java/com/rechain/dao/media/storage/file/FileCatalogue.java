@@ -91,7 +91,8 @@ public class FileCatalogue {
         return primary.call(connection -> keep(connection, hash, newUploaderId));
     }
 
-    private boolean keep(Connection connection, String hash, UUID newUploaderId) throws SQLException {
+    private boolean keep(Connection connection, String hash, UUID newUploaderId)
+            throws SQLException {
         Instant checkAt = nextCheck();
         // Protects it for two usage checks, which is when an unused file is deleted.
         Instant sharedUntil = checkAt.plus(config.unused().pause());
@@ -167,7 +168,8 @@ public class FileCatalogue {
         });
     }
 
-    private void changeState(UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
+    private void changeState(
+            UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
         primary.call(connection -> FileRows.change(connection, spaceId, hashes, from, to));
     }
 

@@ -56,7 +56,9 @@ public class Quotas {
         LocalDate today = LocalDate.now(clock);
         return exceeded(
                 queryBytes(connection, Sql.of(SELECT_PERSON_USAGE).with(today, personId)),
-                spaceId == null ? 0 : queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
+                spaceId == null
+                        ? 0
+                        : queryBytes(connection, Sql.of(SELECT_SPACE_USAGE).with(spaceId)),
                 bytes);
     }
 

@@ -76,7 +76,10 @@ class Removals {
             return Optional.of(noSuchFile());
         }
         boolean isUploader = caller.userId().equals(file.uploaderId());
-        if (isUploader && file.state() == FileState.AVAILABLE && isUnused(key) && files.deleteForUploader(file)) {
+        if (isUploader
+                && file.state() == FileState.AVAILABLE
+                && isUnused(key)
+                && files.deleteForUploader(file)) {
             return Optional.empty();
         }
         Optional<Problem> refusal = access.checkModeration(caller, file.spaceId());

@@ -64,8 +64,7 @@ final class DueFileRows {
     }
 
     /** Locks a file's row; false if it was deleted or uploaded again since it was leased. */
-    static boolean lock(Connection connection, String hash, Instant leaseEnd)
-            throws SQLException {
+    static boolean lock(Connection connection, String hash, Instant leaseEnd) throws SQLException {
         return Sql.of(LOCK).with(hash, leaseEnd).first(connection, _ -> true).isPresent();
     }
 }

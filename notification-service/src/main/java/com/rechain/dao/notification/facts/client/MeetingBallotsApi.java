@@ -36,6 +36,7 @@ public interface MeetingBallotsApi {
 
     /**
      * A ballot that carries a member's weight.
+     *
      * @param way OWN, PAPER, URN (on paper, counted only in totals) or PROXY
      * @param holderId the proxy holder who cast it, if any
      * @param choice the choice as the tellers entered it; null unless the way is PAPER

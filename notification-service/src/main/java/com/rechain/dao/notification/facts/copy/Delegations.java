@@ -72,7 +72,8 @@ public class Delegations {
             Sql insert = Sql.of(ADD);
             String separator = "";
             for (Delegation one :
-                    delegations.subList(from, Math.min(delegations.size(), from + ROWS_PER_INSERT))) {
+                    delegations.subList(
+                            from, Math.min(delegations.size(), from + ROWS_PER_INSERT))) {
                 insert.add(separator)
                         .add(VALUES, spaceId, one.delegatorId(), one.scope(), one.delegateId());
                 separator = ", ";

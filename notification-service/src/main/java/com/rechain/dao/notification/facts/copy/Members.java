@@ -54,7 +54,8 @@ public class Members {
         for (int from = 0; from < members.size(); from += ROWS_PER_INSERT) {
             Sql insert = Sql.of(ADD);
             String separator = "";
-            for (Member member : members.subList(from, Math.min(members.size(), from + ROWS_PER_INSERT))) {
+            for (Member member :
+                    members.subList(from, Math.min(members.size(), from + ROWS_PER_INSERT))) {
                 insert.add(separator)
                         .add(VALUES, spaceId, member.accountId(), member.role(), member.active());
                 separator = ", ";

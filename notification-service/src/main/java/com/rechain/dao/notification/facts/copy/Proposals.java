@@ -141,7 +141,9 @@ public class Proposals {
                     Sql.of(COLUMNS).add(DUE, now, limit).list(connection, Proposals::proposal);
             for (KnownProposal proposal : due) {
                 Sql.of(REMIND_NEXT)
-                        .with(ReminderTime.regularIfUpcoming(proposal, now).orElse(null), proposal.id())
+                        .with(
+                                ReminderTime.regularIfUpcoming(proposal, now).orElse(null),
+                                proposal.id())
                         .update(connection);
             }
             return due;

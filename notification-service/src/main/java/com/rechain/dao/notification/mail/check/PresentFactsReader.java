@@ -65,7 +65,9 @@ public class PresentFactsReader {
 
     /** The facts about these notifications, whose proposals and links were just read. */
     public PresentFacts read(
-            List<Notification> notifications, Map<UUID, KnownProposal> proposals, Map<UUID, MailLink> links) {
+            List<Notification> notifications,
+            Map<UUID, KnownProposal> proposals,
+            Map<UUID, MailLink> links) {
         return new PresentFacts(
                 clock.instant(),
                 proposals,
@@ -80,9 +82,11 @@ public class PresentFactsReader {
                         () -> Set.copyOf(BulkCalls.of(proposals.keySet(), endedActions::among))));
     }
 
-    private ChosenPreferences preferences(List<Notification> notifications, Map<UUID, MailLink> links) {
+    private ChosenPreferences preferences(
+            List<Notification> notifications, Map<UUID, MailLink> links) {
         invitations.applyUnsubscribedAddresses(links.values());
-        return preferences.of(notifications.stream().map(Notification::accountId).distinct().toList());
+        return preferences.of(
+                notifications.stream().map(Notification::accountId).distinct().toList());
     }
 
     private Map<AccountInSpace, AccountStanding> standings(List<Notification> notifications) {
@@ -91,7 +95,8 @@ public class PresentFactsReader {
                         .filter(one -> one.news().kind() == NotificationKind.JOIN_REQUESTED)
                         .map(PresentFacts::actor);
         List<AccountInSpace> people =
-                Stream.concat(notifications.stream().map(PresentFacts::reader), requesters).toList();
+                Stream.concat(notifications.stream().map(PresentFacts::reader), requesters)
+                        .toList();
         List<AccountStanding> found =
                 BulkCalls.of(
                         people, some -> users.standings(new StandingsRequest(some)).standings());
@@ -130,7 +135,9 @@ public class PresentFactsReader {
 
     private Map<UUID, CommentState> comments(List<Notification> notifications) {
         List<UUID> ids =
-                notifications.stream().flatMap(one -> Stream.ofNullable(one.news().commentId())).toList();
+                notifications.stream()
+                        .flatMap(one -> Stream.ofNullable(one.news().commentId()))
+                        .toList();
         List<CommentState> found =
                 BulkCalls.of(ids, some -> discussions.comments(new IdsRequest(some)));
         return found.stream().collect(Collectors.toMap(CommentState::id, comment -> comment));
@@ -155,7 +162,8 @@ public class PresentFactsReader {
         return Set.copyOf(BulkCalls.of(given, delegations::among));
     }
 
-    private static List<UUID> readers(List<Notification> notifications, Predicate<NotificationEvent> filter) {
+    private static List<UUID> readers(
+            List<Notification> notifications, Predicate<NotificationEvent> filter) {
         return notifications.stream()
                 .filter(one -> filter.test(one.news()))
                 .map(Notification::accountId)

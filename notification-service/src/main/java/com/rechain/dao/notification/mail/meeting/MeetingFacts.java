@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data shown in a batch of mails about one meeting.
+ *
  * @param timeZone the space's time zone; if it has none, the first one set by an officer
  * @param calendar the meeting as an iCalendar object; null if these mails have none
  * @param results by proposal; filled only for the results mail

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queued mail about a meeting. Its mail address, link and text are looked up at send time.
+ *
  * @param recipientId an account id, or an invitation id if {@code invited} is true
  * @param at when it was queued; for LINK_USED and CODE_USED, when that use happened
  * @param otherId the proxy holder or giver whom the mail names; null unless it is about a proxy

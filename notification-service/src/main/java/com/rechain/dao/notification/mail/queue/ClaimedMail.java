@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A mail that this instance has leased for sending. Others skip it until the lease ends.
+ *
  * @param kind {@link #NOTIFICATIONS}, {@link #LINK_BALLOT}, a meeting or invitee mail, or the kind
- * of a mail that user-service requested
+ *     of a mail that user-service requested
  * @param address null if it goes to the account's confirmed mail address
  * @param tries the number of attempts, including this one
  * @param giveUpAt the earliest time at which a failing mail is given up

@@ -82,7 +82,10 @@ public class MailQueue {
         Instant now = clock.instant();
         Instant latestGiveUpAt = now.plus(config.giveUpAfter());
         Instant expiresAt = mail.expiresAt();
-        Instant giveUpAt = expiresAt != null && expiresAt.isBefore(latestGiveUpAt) ? expiresAt : latestGiveUpAt;
+        Instant giveUpAt =
+                expiresAt != null && expiresAt.isBefore(latestGiveUpAt)
+                        ? expiresAt
+                        : latestGiveUpAt;
         primary.call(connection -> {
             rows.insertRequested(connection, mail, giveUpAt, now);
             return mail;
@@ -133,7 +136,8 @@ public class MailQueue {
                             List<MailOutcome> outcomes =
                                     verdict.tried().stream()
                                             .map(one ->
-                                                    MailOutcome.of(one, otherMailIsAccepted, config, now))
+                                                    MailOutcome.of(
+                                                            one, otherMailIsAccepted, config, now))
                                             .toList();
                             rows.store(connection, outcomes, now);
                             reports.add(connection, outcomes);

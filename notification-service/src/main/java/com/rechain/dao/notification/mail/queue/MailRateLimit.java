@@ -39,6 +39,7 @@ class MailRateLimit {
 
     /**
      * The effect of some send results on the queue.
+     *
      * @param tried the results to store
      * @param failures the consecutive failures; 0 unless these results began or prolonged a pause
      */

@@ -106,13 +106,17 @@ public class NotificationMails {
         return complete.isEmpty() ? due : complete;
     }
 
-    private static void assignToMails(Connection connection, List<Due> due, Map<UUID, UUID> mailIdByAccount)
+    private static void assignToMails(
+            Connection connection, List<Due> due, Map<UUID, UUID> mailIdByAccount)
             throws SQLException {
         for (int from = 0; from < due.size(); from += ROWS_PER_UPDATE) {
             List<Due> some = due.subList(from, Math.min(due.size(), from + ROWS_PER_UPDATE));
             Sql assign = Sql.of(ASSIGN_TO_MAIL);
             some.forEach(one ->
-                    assign.add(" WHEN ? THEN ?", one.accountId(), mailIdByAccount.get(one.accountId())));
+                    assign.add(
+                            " WHEN ? THEN ?",
+                            one.accountId(),
+                            mailIdByAccount.get(one.accountId())));
             assign.add(" END WHERE ")
                     .add(
                             Sql.joined(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mail queue's rate limit and pause state, which all instances share. During a pause they send
  * one mail at a time, the probe, until the SMTP server accepts one.
+ *
  * @param nextAt no mail is claimed before this moment
  * @param failures the number of consecutive failures; 0 if the queue is not paused
  * @param probe the mail that is being tried during a pause
@@ -39,7 +40,8 @@ record SendingState(Instant nextAt, int failures, @Nullable UUID probe) {
 
     /** The state after {@code mails} were claimed at a limited rate. */
     SendingState claimed(int mails, int perMinute, Instant now) {
-        return new SendingState(allowanceStart(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
+        return new SendingState(
+                allowanceStart(now).plus(interval(perMinute).multipliedBy(mails)), 0, null);
     }
 
     /** The state after a probe was claimed. If its sender crashes, the next waits out the lease. */

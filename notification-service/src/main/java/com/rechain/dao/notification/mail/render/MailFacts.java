@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data that a batch of notification mails shows, read once for all of them.
+ *
  * @param notifications by mail id
  * @param people the recipients, and the people whom the notifications name
  * @param timeZones the time zone of each space

@@ -43,10 +43,12 @@ final class RecentReplies {
         if (rejected.size() < MAX_REJECTIONS_IN_A_ROW) {
             rejected.add(to.text());
         }
-        boolean knownGoodRecipientRejected = failure.step() == Step.RECIPIENT && lastAccepted != null;
+        boolean knownGoodRecipientRejected =
+                failure.step() == Step.RECIPIENT && lastAccepted != null;
         return rejected.size() < MAX_REJECTIONS_IN_A_ROW
                 ? result
                 : new SendResult.Paused(
-                        "Several recipients in a row were rejected alike. " + why, !knownGoodRecipientRejected);
+                        "Several recipients in a row were rejected alike. " + why,
+                        !knownGoodRecipientRejected);
     }
 }

@@ -41,8 +41,8 @@ final class SmtpConnection extends SMTPTransport {
     /**
      * Sends a mail, connecting first if needed. Returns empty if the server accepted it.
      *
-     * @param knownGoodRecipient a known valid recipient, to test whether a rejection is specific to this mail's
-     *     recipient
+     * @param knownGoodRecipient a known valid recipient, to test whether a rejection is specific to
+     *     this mail's recipient
      */
     synchronized Optional<SmtpFailure> send(
             MimeMail mail, MailAddress knownGoodRecipient, SendListener listener) {
@@ -90,7 +90,8 @@ final class SmtpConnection extends SMTPTransport {
         String text = tokens.withoutSecrets(refusal != null ? refusal : causeOf(cause));
         SmtpFailure failure = new SmtpFailure(step, replied, text, false);
         return step == Step.RECIPIENT && failure.result() instanceof SendResult.Rejected
-                ? new SmtpFailure(step, replied, text, lacksUtf8For(to) || wouldAccept(knownGoodRecipient))
+                ? new SmtpFailure(
+                        step, replied, text, lacksUtf8For(to) || wouldAccept(knownGoodRecipient))
                 : failure;
     }
 
@@ -166,7 +167,9 @@ final class SmtpConnection extends SMTPTransport {
 
     /** Waits through several timeouts, because a retry could deliver the mail twice. */
     private int awaitAcceptance(SendListener listener) throws MessagingException {
-        for (long timeoutsLeft = config.acceptTimeout().dividedBy(config.timeout()); ; timeoutsLeft--) {
+        for (long timeoutsLeft = config.acceptTimeout().dividedBy(config.timeout());
+                ;
+                timeoutsLeft--) {
             try {
                 return super.readServerResponse();
             } catch (MessagingException e) {

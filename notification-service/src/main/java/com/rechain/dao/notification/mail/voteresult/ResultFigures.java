@@ -46,7 +46,8 @@ record ResultFigures(VoteResult result, WeightScale weights, Phrases phrases, La
         if (present == null && !represented.equals("0")) {
             keys.add("result.represented");
         }
-        if (!hasWeightOnePerPerson(cast.weight(), cast.ballots()) || !hasWeightOnePerPerson(eligible.weight(), eligible.voters())) {
+        if (!hasWeightOnePerPerson(cast.weight(), cast.ballots())
+                || !hasWeightOnePerPerson(eligible.weight(), eligible.voters())) {
             keys.add(weights.unit() == null ? "result.turnout.weighted" : "result.turnout.unit");
         }
         return keys.stream().map(key -> phrases.text(language, key, values)).toList();

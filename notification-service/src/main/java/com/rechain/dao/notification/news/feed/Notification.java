@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link NotificationEvent} as it is stored for one recipient.
+ *
  * @param shownAt when the app began to show it; null if it is not shown in the app
  * @param mailId the mail that contains it; null if there is none
  * @param knownSpaceName the space's name when a non-member last saw it; null for members
@@ -28,6 +29,13 @@ public record Notification(
 
     public Notification withKind(NotificationKind kind) {
         return new Notification(
-                id, accountId, news.withKind(kind), createdAt, shownAt, readAt, mailId, knownSpaceName);
+                id,
+                accountId,
+                news.withKind(kind),
+                createdAt,
+                shownAt,
+                readAt,
+                mailId,
+                knownSpaceName);
     }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Something that happened and becomes a notification for each recipient. Elsewhere called "news".
+ *
  * @param subjectId identifies what happened. A person gets one notification per kind and subject
  * @param actorId the person who did it; null if it was not a person
  * @param reason what the actor wrote about it; for a withdrawal, the name of the candidate

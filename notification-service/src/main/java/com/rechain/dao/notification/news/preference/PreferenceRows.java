@@ -35,6 +35,7 @@ final class PreferenceRows {
 
     /**
      * A person's row in {@code preference_set}: the values that all their preferences share.
+     *
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
      */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A queued notification for many recipients, delivered page by page by the instance that leases it.
+ *
  * @param handles the user names that a comment mentions; empty for other kinds
  * @param toldUntil the paging cursor: the id of the last person notified; null at first
  * @param leasedUntil the end of the lease. Progress is stored only if this is unchanged

@@ -49,12 +49,15 @@ public class Reminders {
                 .filter(proposal -> proposal.isOpenAt(now))
                 .filter(proposal ->
                         ReminderTime.regularIfUpcoming(proposal, now).isPresent()
-                                || proposals.markReminded(proposal.id(), now, SCHEDULED_MIN_INTERVAL))
+                                || proposals.markReminded(
+                                        proposal.id(), now, SCHEDULED_MIN_INTERVAL))
                 .forEach(proposal -> announcements.add(reminder(proposal.id(), proposal)));
         return due.size();
     }
 
-    /** Sends a reminder for an admin, unless the last one was less than {@link #MIN_INTERVAL} ago. */
+    /**
+     * Sends a reminder for an admin, unless the last one was less than {@link #MIN_INTERVAL} ago.
+     */
     @Transactional
     public RemindOutcome remindNow(KnownProposal proposal, UUID adminId) {
         if (!proposal.kind().sends(VoteMessage.REMINDER)) {

@@ -24,7 +24,8 @@ record MemberBefore(
         int weightDecimals,
         @Nullable UUID changedBy) {
     /** Returns a notification event for each of role and weight that has changed. */
-    List<NotificationEvent> changeEvents(UUID eventId, UUID spaceId, String newRole, String newWeight) {
+    List<NotificationEvent> changeEvents(
+            UUID eventId, UUID spaceId, String newRole, String newWeight) {
         return Stream.of(
                         about(Variant.ROLE, eventId, spaceId)
                                 .withChange(EventFields.required(role, "before.role"), newRole),

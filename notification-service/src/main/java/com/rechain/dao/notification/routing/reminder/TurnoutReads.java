@@ -79,7 +79,8 @@ class TurnoutReads {
     private TurnoutView view(KnownProposal proposal, TurnoutResponse turnout) {
         Instant now = clock.instant();
         Optional<Instant> last = proposals.remindedAt(proposal.id());
-        Instant next = last.map(at -> at.plus(Reminders.MIN_INTERVAL)).filter(now::isBefore).orElse(now);
+        Instant next =
+                last.map(at -> at.plus(Reminders.MIN_INTERVAL)).filter(now::isBefore).orElse(now);
         return new TurnoutView(
                 turnout.voters(),
                 turnout.ballots(),

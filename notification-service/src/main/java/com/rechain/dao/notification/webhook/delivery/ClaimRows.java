@@ -45,8 +45,8 @@ final class ClaimRows {
      * Leases due deliveries, and records the start of an attempt for each. A delivery to a chat
      * that has responded with Retry-After is postponed instead.
      */
-    static List<ClaimedDelivery> claim(Connection connection, Instant now, Instant leaseEnd, int limit)
-            throws SQLException {
+    static List<ClaimedDelivery> claim(
+            Connection connection, Instant now, Instant leaseEnd, int limit) throws SQLException {
         List<ClaimedDelivery> claimed = new ArrayList<>();
         for (UUID id : Sql.of(DUE).with(now, limit).ids(connection)) {
             Optional<ClaimedDelivery> found =

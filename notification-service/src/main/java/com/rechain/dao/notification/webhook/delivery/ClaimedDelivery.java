@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A webhook delivery leased by this instance. Others skip it until the lease ends.
+ *
  * @param tries attempts counted for the retry limit, with this one; reset by an admin's resend
  * @param attempt this attempt's number in the delivery's history, from 1; never reset
  * @param claimedUntil the end of the lease. If it has changed, the result is only logged
@@ -23,6 +24,7 @@ record ClaimedDelivery(
 
     /**
      * The webhook as it was when the delivery was claimed, with its unmasked URL.
+     *
      * @param heldUntil the end of the pause that a chat requested with Retry-After, if any
      */
     record Target(

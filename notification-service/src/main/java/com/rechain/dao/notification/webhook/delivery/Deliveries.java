@@ -129,7 +129,8 @@ public class Deliveries {
     @Transactional
     void recordResult(ClaimedDelivery delivery, WebhookResult result) {
         Instant now = clock.instant();
-        boolean willRetry = result instanceof WebhookResult.Unsure && delivery.tries() < config.tries();
+        boolean willRetry =
+                result instanceof WebhookResult.Unsure && delivery.tries() < config.tries();
         DeliveryState state =
                 result instanceof WebhookResult.Done
                         ? DeliveryState.DONE

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The caching rules that a service attaches to a response, for the gateway, which caches responses
  * as parts of the web app's pages.
+ *
  * @param readers {@link #ANYONE}, {@link #CALLER}, or the id of the space whose members may read it
  * @param millis how long it is valid, unless one of its tags is invalidated
  * @param mayLag whether it may be served for one second even after an invalidation

@@ -59,7 +59,10 @@ public final class HostMetrics implements MeterBinder {
 
     private void registerMemory(MeterRegistry registry) {
         if (status.isReadable()) {
-            Gauge.builder("process.resident.memory", status, procFile -> procFile.value("VmRSS") * KIBI)
+            Gauge.builder(
+                            "process.resident.memory",
+                            status,
+                            procFile -> procFile.value("VmRSS") * KIBI)
                     .baseUnit(BaseUnits.BYTES)
                     .description("Memory of the process that is in RAM")
                     .register(registry);
@@ -73,15 +76,26 @@ public final class HostMetrics implements MeterBinder {
     }
 
     private void registerDisk(MeterRegistry registry) {
-        registerByteCounter(registry, "dao.process.disk.read", io, procFile -> procFile.value("read_bytes"));
         registerByteCounter(
-                registry, "dao.process.disk.written", io, procFile -> procFile.value("write_bytes"));
+                registry, "dao.process.disk.read", io, procFile -> procFile.value("read_bytes"));
+        registerByteCounter(
+                registry,
+                "dao.process.disk.written",
+                io,
+                procFile -> procFile.value("write_bytes"));
     }
 
     private void registerNetwork(MeterRegistry registry) {
         registerByteCounter(
-                registry, "dao.network.received", interfaces, procFile -> total(procFile, RECEIVED_BYTES_COLUMN));
-        registerByteCounter(registry, "dao.network.sent", interfaces, procFile -> total(procFile, SENT_BYTES_COLUMN));
+                registry,
+                "dao.network.received",
+                interfaces,
+                procFile -> total(procFile, RECEIVED_BYTES_COLUMN));
+        registerByteCounter(
+                registry,
+                "dao.network.sent",
+                interfaces,
+                procFile -> total(procFile, SENT_BYTES_COLUMN));
         Gauge.builder("dao.network.link", () -> linkBitsPerSecond / 8.0)
                 .baseUnit("bytes_per_second")
                 .description("Configured capacity of the network connection in each direction")

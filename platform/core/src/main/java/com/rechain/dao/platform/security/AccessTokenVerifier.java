@@ -87,7 +87,8 @@ public final class AccessTokenVerifier {
         }
         VerifiedToken known = verified.find(token);
         TokenVerdict verdict = known == null ? verifyAnew(token) : new Accepted(known);
-        return verdict instanceof Accepted(VerifiedToken genuine) && isSessionEnded.test(genuine.sessionId())
+        return verdict instanceof Accepted(VerifiedToken genuine)
+                        && isSessionEnded.test(genuine.sessionId())
                 ? new Refused(TokenFlaw.SESSION_ENDED, "its session was ended")
                 : verdict;
     }

@@ -7,8 +7,9 @@ import java.util.UUID;
 /**
  * The permissions of the link in a mail about a vote: read one proposal, and cast one's ballot on
  * it. The routes are listed one by one, so that an admin's link reads no more than a member's.
+ *
  * @param resultOnly whether the vote is over. Mails with results get forwarded, so their link does
- * not reveal the voter's ballot
+ *     not reveal the voter's ballot
  */
 public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGrant {
     /** The value of the claim {@code scope}. */

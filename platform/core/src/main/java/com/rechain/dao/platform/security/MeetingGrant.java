@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
 /**
  * The permissions of the personal link to a meeting: take part in it as a member. The routes are
  * listed one by one, so that the chair's link does no more than a member's.
+ *
  * <p>The token does not list the votes, because they are added while it is in use. So a service
  * must also check that {@link #proposalIn} belongs to the meeting.
+ *
  * @param byLetter whether the user has typed or scanned the code from a letter
  * @param readOnly whether the meeting is over. The link then does not reveal the user's ballots
  */

@@ -78,7 +78,8 @@ public class CacheRegistry implements AnnouncementListener {
                         .codec()
                         .map(_ -> new SharedTier<>(spec, remote, invalidationTimes, keys, clock));
         TieredCache<K, V> cache =
-                new TieredCache<>(spec, shared, invalidationTimes, lease::completeSince, clock, metrics);
+                new TieredCache<>(
+                        spec, shared, invalidationTimes, lease::completeSince, clock, metrics);
         if (caches.putIfAbsent(spec.name(), cache) != null) {
             throw new IllegalStateException("two caches are named " + spec.name());
         }

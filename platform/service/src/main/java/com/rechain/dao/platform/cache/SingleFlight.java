@@ -17,6 +17,7 @@ final class SingleFlight<K, V> {
     /**
      * Returns the result of {@code loader}, or of the running fetch that this caller joined. If it
      * throws, all callers that wait for it get the same exception.
+     *
      * @param required the result must include all commits up to this time, in microseconds
      */
     V fetch(K key, long required, Supplier<V> loader) {

@@ -152,7 +152,9 @@ public final class TieredCache<K, V> {
         return withStaleFallback(
                 () ->
                         loadingAll.fetch(
-                                Set.copyOf(keys), minVersion, () -> loadAll(keys, minVersion, loader)),
+                                Set.copyOf(keys),
+                                minVersion,
+                                () -> loadAll(keys, minVersion, loader)),
                 () -> loadAll(keys, freshness, loader));
     }
 

@@ -118,7 +118,8 @@ public final class Amendments {
         by.requireChair(change.meeting());
         change.requireLive();
         MeetingAmendment amendment = find(id);
-        Refusals.requireTextUnchanged(amendment.text(), Refusals.required("textHash", request.textHash()));
+        Refusals.requireTextUnchanged(
+                amendment.text(), Refusals.required("textHash", request.textHash()));
         AmendmentState next =
                 switch (Refusals.required("decision", request.decision())) {
                     case ADMIT -> AmendmentState.ADMITTED;

@@ -109,7 +109,8 @@ public class ConductResource {
                 request,
                 () ->
                         calls.change(
-                                id, change -> new Conduct(change, call.by()).addItem(request, space)));
+                                id,
+                                change -> new Conduct(change, call.by()).addItem(request, space)));
     }
 
     @PATCH

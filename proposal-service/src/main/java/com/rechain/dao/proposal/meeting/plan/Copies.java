@@ -118,12 +118,19 @@ record Copies(Meeting source, Instant now) {
             voting =
                     new MeetingRules(
                             voting.system(),
-                            RuleCompletion.withoutMeetingRules(voting.rules(), source.details().quorum()),
+                            RuleCompletion.withoutMeetingRules(
+                                    voting.rules(), source.details().quorum()),
                             null);
             MeetingText withoutWithdrawn =
-                    Motions.text(Inheritance.withChoices(remainingCandidates, Motions.wording(text, voting), true));
+                    Motions.text(
+                            Inheritance.withChoices(
+                                    remainingCandidates, Motions.wording(text, voting), true));
             // If too few candidates would remain, keep the withdrawn ones, marked as withdrawn.
-            if (Motions.check(withoutWithdrawn.title(), withoutWithdrawn.body(), new ArrayList<>(remainingCandidates), voting)
+            if (Motions.check(
+                            withoutWithdrawn.title(),
+                            withoutWithdrawn.body(),
+                            new ArrayList<>(remainingCandidates),
+                            voting)
                     instanceof ContentCheck.Verdict.Valid) {
                 text = withoutWithdrawn;
             }

@@ -157,7 +157,8 @@ record Correction(MeetingChange change, Participant by) {
         }
     }
 
-    private static List<CorrectedPart> parts(Meeting before, Meeting after, List<UUID> changedItemIds) {
+    private static List<CorrectedPart> parts(
+            Meeting before, Meeting after, List<UUID> changedItemIds) {
         return Stream.of(CorrectedPart.values())
                 .filter(part ->
                         !fields(part, before).equals(fields(part, after))

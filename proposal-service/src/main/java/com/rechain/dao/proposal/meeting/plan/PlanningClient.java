@@ -75,7 +75,8 @@ public class PlanningClient {
                             "second-officer",
                             "A second officer must confirm paper ballots. Name a teller."));
         }
-        Set<UUID> membersWhoCanSignIn = inRegister(spaceId, officers.all(), ElectorateApi.RegisterEntry::signsIn);
+        Set<UUID> membersWhoCanSignIn =
+                inRegister(spaceId, officers.all(), ElectorateApi.RegisterEntry::signsIn);
         return Stream.of(
                         Map.entry("chairId", List.of(officers.chairId())),
                         Map.entry("secretaryId", List.of(officers.secretaryId())),
@@ -91,12 +92,15 @@ public class PlanningClient {
 
     /**
      * Validates that the people excluded from voting on these items are members or invitees.
+     *
      * @param path returns the field name prefix for the item at an index
      */
     public List<FieldError> exclusionErrors(
             UUID spaceId, List<@Nullable MeetingItemRequest> items, IntFunction<String> path) {
         List<List<UUID>> barred =
-                items.stream().map(item -> item == null ? List.<UUID>of() : item.excludedMembers()).toList();
+                items.stream()
+                        .map(item -> item == null ? List.<UUID>of() : item.excludedMembers())
+                        .toList();
         List<UUID> all = barred.stream().flatMap(List::stream).distinct().toList();
         MeetingLimits.requireAtMost(MeetingLimits.EXCLUDED_MEMBERS, all.size(), "excluded members");
         Set<UUID> known = all.isEmpty() ? Set.of() : inRegister(spaceId, all, _ -> true);

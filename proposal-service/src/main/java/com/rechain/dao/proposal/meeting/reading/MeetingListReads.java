@@ -89,7 +89,9 @@ public class MeetingListReads {
 
     Lists ofSpace(UUID spaceId, UUID before) {
         return before.equals(Ids.AFTER_ALL)
-                ? freshness.fromCache(requiredMicros -> cache.get(spaceId, requiredMicros).find()).orElseThrow()
+                ? freshness
+                        .fromCache(requiredMicros -> cache.get(spaceId, requiredMicros).find())
+                        .orElseThrow()
                 : reads.read(connection -> lists(connection, spaceId, before));
     }
 

@@ -70,7 +70,8 @@ public class MeetingReads {
 
     /** Returns the meeting, and reloads it if the cached one is older than {@code leastVersion}. */
     Shown require(UUID id, long leastVersion) {
-        Optional<Shown> known = freshness.fromCache(requiredMicros -> cache.get(id, requiredMicros).find());
+        Optional<Shown> known =
+                freshness.fromCache(requiredMicros -> cache.get(id, requiredMicros).find());
         if (known.map(shown -> shown.meeting().version()).orElse(0L) < leastVersion) {
             MemoryFirst.leaveEventLoop();
             known = cache.get(id, time.latest()).find();

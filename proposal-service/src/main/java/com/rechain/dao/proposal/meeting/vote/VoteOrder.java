@@ -92,7 +92,8 @@ public final class VoteOrder {
         if (kind == VoteKind.FIRST
                 || (opening.textHash() != null
                         && earlier.stream().allMatch(MeetingVote::countsForNothing))) {
-            Refusals.requireTextUnchanged(motion.text(), Refusals.required("textHash", opening.textHash()));
+            Refusals.requireTextUnchanged(
+                    motion.text(), Refusals.required("textHash", opening.textHash()));
         }
         MeetingItem item = meeting.itemOf(opening.subjectId()).orElseThrow();
         if (item.withdrawn().containsAll(opening.withdrawn())) {

@@ -85,7 +85,8 @@ public final class ActionPlanReader {
         }
         Action action =
                 switch (kind) {
-                    case WEBHOOK -> new WebhookReader(fields, allowsPlainHttp, webhooksAllowed).read();
+                    case WEBHOOK ->
+                            new WebhookReader(fields, allowsPlainHttp, webhooksAllowed).read();
                     case ROLE -> role(fields);
                     case SETTINGS -> settings(fields);
                     case MANUAL -> manual(fields);

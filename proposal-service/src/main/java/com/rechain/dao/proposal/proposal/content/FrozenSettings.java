@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of the space for signing and execution, frozen when a proposal is published. Later
  * changes of the settings do not apply to it.
+ *
  * @param settingsHash SHA-256 over the canonical JSON of the space's settings
  * @param challengeSeconds the first waiting period after the result
  * @param delaySeconds the wait after that: the author's request, or the space's minimum if longer

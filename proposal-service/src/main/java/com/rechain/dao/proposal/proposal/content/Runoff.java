@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * A second vote, which repeats the first with fewer options. Derives its rules and content.
+ *
  * @param first the frozen rules of the first vote
  * @param options the numbers of the choices that advance to the runoff, from 1
  * @param elected how many seats the first vote has filled

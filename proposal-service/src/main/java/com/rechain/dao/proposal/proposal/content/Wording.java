@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The content of a proposal as it is stored, after {@code ContentCheck} has accepted it.
+ *
  * @param rules JSON: what the author chose (null for the defaults), or the frozen canonical rules
- * once published
+ *     once published
  * @param startsAt null in a draft whose vote starts when it is published
  * @param plan the actions to carry out if the proposal succeeds
  */

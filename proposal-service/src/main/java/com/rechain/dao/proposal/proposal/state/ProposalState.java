@@ -82,7 +82,8 @@ public enum ProposalState {
         return Objects.requireNonNull(row.timelock(), "The proposal has no timelock");
     }
 
-    private static ProposalState timelockedState(Timelock lock, ProposalState afterChallenge, Instant now) {
+    private static ProposalState timelockedState(
+            Timelock lock, ProposalState afterChallenge, Instant now) {
         if (!now.isBefore(lock.expiresAt())) {
             return EXPIRED;
         }

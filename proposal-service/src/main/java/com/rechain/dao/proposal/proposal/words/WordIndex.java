@@ -52,7 +52,8 @@ public class WordIndex {
             concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
     void catchUp() {
         if (isDue.getAsBoolean()) {
-            work.drain(() -> QuarkusTransaction.requiringNew().call(this::storeMissing) == BATCH_SIZE);
+            work.drain(
+                    () -> QuarkusTransaction.requiringNew().call(this::storeMissing) == BATCH_SIZE);
         }
     }
 

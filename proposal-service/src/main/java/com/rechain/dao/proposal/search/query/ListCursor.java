@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The position in a list of proposals where a page ended.
+ *
  * @param key the sort key of the last row
  * @param id the id of the last row
  * @param changes the latest {@code SortKeyHistory} change number when the first page was read.
- * Later pages sort by the keys of that time. Null if keys cannot change, and in older cursors
+ *     Later pages sort by the keys of that time. Null if keys cannot change, and in older cursors
  */
 public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long changes) {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");

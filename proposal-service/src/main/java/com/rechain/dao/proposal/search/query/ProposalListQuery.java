@@ -99,12 +99,19 @@ public final class ProposalListQuery {
 
     private ListRow row(ResultSet row, @Nullable Long firstPageChangeNumber) throws SQLException {
         ProposalSummary proposal = ProposalSummary.read(row, now);
-        Instant key = Columns.instant(row, firstPageChangeNumber == null ? sort.column() : "sort_key");
+        Instant key =
+                Columns.instant(row, firstPageChangeNumber == null ? sort.column() : "sort_key");
         Long latestChangeNumber = keysChange ? Long.valueOf(row.getLong("last_change")) : null;
         return new ListRow(
                 proposal,
-                new ListCursor(sort, key, proposal.id(), firstPageChangeNumber == null ? latestChangeNumber : firstPageChangeNumber),
-                firstPageChangeNumber != null && latestChangeNumber != null && latestChangeNumber < firstPageChangeNumber);
+                new ListCursor(
+                        sort,
+                        key,
+                        proposal.id(),
+                        firstPageChangeNumber == null ? latestChangeNumber : firstPageChangeNumber),
+                firstPageChangeNumber != null
+                        && latestChangeNumber != null
+                        && latestChangeNumber < firstPageChangeNumber);
     }
 
     private Sql byCurrentKeys() {

@@ -109,7 +109,8 @@ public class SpaceDirectory {
     }
 
     private Versioned<Optional<SpaceReference>> load(UUID id, long requiredMicros) {
-        return reads.read(requiredMicros, connection -> SpaceReferenceRepository.find(connection, id));
+        return reads.read(
+                requiredMicros, connection -> SpaceReferenceRepository.find(connection, id));
     }
 
     private static String tag(UUID id) {

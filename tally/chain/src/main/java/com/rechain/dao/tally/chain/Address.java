@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * The Ethereum address of a wallet or a contract.
+ *
  * @param hex {@code 0x} and 40 digits in lower case
  */
 public record Address(String hex) implements Comparable<Address> {

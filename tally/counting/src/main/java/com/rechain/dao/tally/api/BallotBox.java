@@ -78,8 +78,9 @@ public final class BallotBox {
 
     /**
      * Computes the result from the ballots so far. You can still add ballots afterwards.
+     *
      * @throws InvalidInputException if the ballots contradict the electorate, or if more ballots
-     * were removed than added
+     *     were removed than added
      */
     public VoteResult result(Electorate electorate) {
         return decide(electorate, null);

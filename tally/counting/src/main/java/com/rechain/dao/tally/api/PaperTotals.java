@@ -15,6 +15,7 @@ public final class PaperTotals {
 
     /**
      * Creates the totals. {@link BallotBox#result} validates them.
+     *
      * @param weight the weight of all these ballots, including the blank ones
      * @param totals the weight, or the points, of each option
      * @param blank the weight of the blank and spoiled ballots

@@ -4,6 +4,7 @@ import com.rechain.dao.tally.json.Sha256;
 
 /**
  * Replaces the choice of a secret ballot in receipts and lists.
+ *
  * @param hash the SHA-256 of the encrypted ballot, in hexadecimal
  */
 public record EncryptedChoice(String hash) {

@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * The totals of a vote. Some voting systems need nothing else, and a secret vote decrypts nothing
  * else.
+ *
  * @param options the score of each option, in their order
  * @param blank the weight of the ballots that name no option
  * @param cast the number and total weight of all ballots

@@ -27,7 +27,8 @@ public final class WeightedPatternTally implements Tally {
             return;
         }
         BigInteger[] each =
-                count.weight().divideAndRemainder(BigInteger.valueOf(requireNonZero(count.ballots())));
+                count.weight()
+                        .divideAndRemainder(BigInteger.valueOf(requireNonZero(count.ballots())));
         if (each[1].signum() != 0) {
             throw new IllegalArgumentException(
                     "ballots that are added together must have the same weight: " + count);

@@ -18,6 +18,7 @@ import java.util.function.Function;
 /**
  * A vote's rules: the {@link Rules} record, which cannot change because it is released, plus any
  * rules introduced later ({@link AddedRule}).
+ *
  * @param base the released part; its own hash identifies the vote only if nothing is added
  * @param added the value of each added rule, in the order in which they are applied
  */

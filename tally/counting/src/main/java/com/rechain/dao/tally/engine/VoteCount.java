@@ -59,6 +59,7 @@ public final class VoteCount {
 
     /**
      * Computes the result as JSON. Faults use the field paths of a vote file.
+     *
      * @param paper the totals that tellers have counted; null if there are none
      */
     public Parsed<ObjectNode> result(

@@ -185,7 +185,9 @@ public final class StrictJson {
     private static String quoted(String cause) {
         String name = cause.substring(cause.indexOf('\'') + 1, cause.lastIndexOf('\''));
         String line = name.replaceAll("\\p{Cntrl}", " ");
-        return line.length() <= MAX_QUOTED_NAME_LENGTH ? line : line.substring(0, MAX_QUOTED_NAME_LENGTH) + "…";
+        return line.length() <= MAX_QUOTED_NAME_LENGTH
+                ? line
+                : line.substring(0, MAX_QUOTED_NAME_LENGTH) + "…";
     }
 
     private static String where(@Nullable JsonLocation at) {

@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
 /**
  * The members who attend a meeting in person or by proxy. Check-in, the projector, the result and
  * the minutes all use this count.
+ *
  * @param inPerson includes proxy holders without a vote of their own, whom {@code present} does not
- * count
+ *     count
  * @param represented absent members whose proxy holder is present
  */
 public record Attendance(List<UUID> inPerson, List<UUID> represented, Present present) {
@@ -60,6 +61,7 @@ public record Attendance(List<UUID> inPerson, List<UUID> represented, Present pr
 
     /**
      * Computes the attendance between votes, when no electorate is frozen.
+     *
      * @param proxies maps each represented member to the proxy holder
      */
     public static Attendance of(

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * A meeting's attendance log: who was checked in, and who held whose proxy, at any time.
+ *
  * @param lines in the order in which they were entered
  */
 public record Journal(List<JournalLine> lines) {

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A meeting's attendance log as it is archived. It is append-only, so it also contains the lines
  * that were undone, and the lines that undo them.
+ *
  * @param entries in the order in which they were entered
  */
 public record JournalFile(List<Entry> entries) {
 
     /**
      * A line of the file.
+     *
      * @param undoes the number, from 1, of the earlier line that this one repeats and cancels
      * @param postponed whether postponing the meeting canceled that line, rather than an officer
      * @param carriedFrom the earlier meeting in which a proxy was given

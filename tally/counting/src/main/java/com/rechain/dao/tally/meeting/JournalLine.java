@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One line of a meeting's attendance log: an arrival, a departure, or a proxy change.
+ *
  * @param holderId the proxy holder
  * @param at when the line was entered
  * @param heldAt when the event happened, if it was entered afterwards

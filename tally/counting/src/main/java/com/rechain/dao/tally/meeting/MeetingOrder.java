@@ -199,7 +199,8 @@ public final class MeetingOrder {
     }
 
     private static Optional<Breach> checkAllEnded(List<Vote> earlier) {
-        return breachIf(earlier.stream().anyMatch(vote -> vote.ending == null), Breach.VOTE_RUNNING);
+        return breachIf(
+                earlier.stream().anyMatch(vote -> vote.ending == null), Breach.VOTE_RUNNING);
     }
 
     private static Optional<Breach> breachIf(boolean isBroken, Breach breach) {

@@ -14,6 +14,7 @@ public final class MeetingRules {
     /**
      * Adapts rules to an agenda item: the tally is hidden, invitees may vote, only the chair
      * changes the end, and a proxy covers a member's whole weight.
+     *
      * @param proxyLimit the most proxies that one person may hold; 0 for no limit
      */
     public static Rules ofItem(Rules wanted, boolean paper, long proxyLimit) {

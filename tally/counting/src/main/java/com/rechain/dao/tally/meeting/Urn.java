@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 
 /**
  * The totals of anonymous paper ballots or raised hands, in the smallest unit of weight.
+ *
  * @param totals one for each option
  * @param blank the weight of blank and spoiled ballots, which counts as cast and abstaining
  */
@@ -90,6 +91,7 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
 
     /**
      * Decides a vote that is not secret.
+     *
      * @param others the ballots that are not in the urn
      */
     public Decision decide(Rules rules, Tally others, Count inUrn, Eligibility eligible) {

@@ -6,8 +6,9 @@ import java.util.Optional;
 
 /**
  * The thresholds ("bars") of a vote, each compared with what the vote has reached.
+ *
  * @param quorum the required participation or, with {@link QuorumBase#AGAINST}, the weight against
- * that rejects the proposal
+ *     that rejects the proposal
  * @param approval empty if the rules do not have this threshold; likewise the others
  */
 public record Bars(

@@ -29,6 +29,7 @@ public record EmptySeats(Cause reason, int seats) {
 
     /**
      * Lists a result's empty seats; none if the vote is no election, or decided nothing.
+     *
      * @param result a result document, such as {@link ResultJson} writes
      */
     public static List<EmptySeats> of(Rules rules, JsonNode result) {

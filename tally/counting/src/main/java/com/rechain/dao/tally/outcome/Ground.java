@@ -41,6 +41,7 @@ public record Ground(Rule rule, List<Integer> options) {
     /**
      * Derives the grounds from a result. Omits those that the document already states, such as the
      * thresholds of a single winner.
+     *
      * @param result a result document, such as {@link ResultJson} writes
      */
     public static List<Ground> of(Rules rules, JsonNode result) {

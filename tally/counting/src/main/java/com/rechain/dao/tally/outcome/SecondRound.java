@@ -34,7 +34,9 @@ public final class SecondRound {
             List<Integer> tooFew, long openSeats, Rules rules, List<Rational> scores) {
         DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
         Rational defaultOptionVotes =
-                noneOfTheOthers == null ? Rational.ZERO : scores.get(noneOfTheOthers.among(scores.size()) - 1);
+                noneOfTheOthers == null
+                        ? Rational.ZERO
+                        : scores.get(noneOfTheOthers.among(scores.size()) - 1);
         List<Rational> best =
                 tooFew.stream()
                         .map(one -> scores.get(one - 1))

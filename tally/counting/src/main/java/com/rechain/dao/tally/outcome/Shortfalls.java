@@ -24,9 +24,13 @@ record Shortfalls(Rules rules, JsonNode result) {
             return List.of();
         }
         List<Integer> voted = tooFew().stream().filter(one -> votes(one).signum() > 0).toList();
-        Rule withoutSupport = defaultOptionVotes().signum() > 0 ? Rule.DEFAULT_OPTION : Rule.NO_VOTE;
+        Rule withoutSupport =
+                defaultOptionVotes().signum() > 0 ? Rule.DEFAULT_OPTION : Rule.NO_VOTE;
         return List.of(
-                ground(withoutSupport, tooFew(), one -> votes(one).compareTo(defaultOptionVotes()) <= 0),
+                ground(
+                        withoutSupport,
+                        tooFew(),
+                        one -> votes(one).compareTo(defaultOptionVotes()) <= 0),
                 ground(Rule.MAJORITY, voted, one -> isMissed(bars(one).approval())),
                 ground(Rule.MINIMUM, voted, one -> isMissed(bars(one).minimum())));
     }

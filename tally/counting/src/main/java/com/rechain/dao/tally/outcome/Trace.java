@@ -127,6 +127,7 @@ public sealed interface Trace {
 
     /**
      * The pairwise comparison of all options.
+     *
      * @param preferred the weight that ranks one option (row) above another (column)
      */
     record Pairs(List<List<BigInteger>> preferred) implements Trace {

@@ -114,8 +114,8 @@ public final class Flows {
                 .filter(flow -> owners.getOrDefault(flow.ownerId(), 0) <= MOST_PER_OWNER)
                 .filter(flow ->
                         intermediaries(flow).stream()
-                                .allMatch(
-                                        delegate -> through.getOrDefault(delegate, 0) <= MOST_THROUGH_ONE))
+                                .allMatch(delegate ->
+                                        through.getOrDefault(delegate, 0) <= MOST_THROUGH_ONE))
                 .toList();
     }
 

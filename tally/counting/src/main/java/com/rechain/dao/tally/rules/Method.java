@@ -96,6 +96,7 @@ public sealed interface Method {
 
     /**
      * Approval voting that fills seats: the candidates with the most votes are elected.
+     *
      * @param none whether a ballot can be blank
      * @param mostApprovals how many candidates a ballot can name
      * @param shuffled whether each voter sees the candidates in another order

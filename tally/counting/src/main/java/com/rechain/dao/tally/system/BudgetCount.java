@@ -51,7 +51,10 @@ final class BudgetCount {
                             .toList();
             TieBreaker.Pick next = tieBreaker.firstToLeave(tiedOptions);
             waiting.remove(Integer.valueOf(next.option()));
-            offer(next.option(), highestSupport, isContested(tiedOptions, highestSupport) ? next.by().code() : "");
+            offer(
+                    next.option(),
+                    highestSupport,
+                    isContested(tiedOptions, highestSupport) ? next.by().code() : "");
         }
     }
 
@@ -66,7 +69,10 @@ final class BudgetCount {
                 costs.stream().filter(cost -> cost.compareTo(remainingBudget) <= 0).toList();
         List<BigInteger> wanted = method.misfit() == Method.Misfit.STOP ? costs : fitting;
         return !fitting.isEmpty()
-                && wanted.stream().reduce(BigInteger.ZERO, BigInteger::add).compareTo(remainingBudget) > 0;
+                && wanted.stream()
+                                .reduce(BigInteger.ZERO, BigInteger::add)
+                                .compareTo(remainingBudget)
+                        > 0;
     }
 
     private void offer(int option, Rational support, String tieBreak) {

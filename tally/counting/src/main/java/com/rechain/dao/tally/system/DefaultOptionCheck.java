@@ -35,9 +35,12 @@ final class DefaultOptionCheck {
             BigInteger forOption = pairs.preferring(option - 1, defaultNumber - 1);
             BigInteger forDefault = pairs.preferring(defaultNumber - 1, option - 1);
             OptionQuorum quorum = noneOfTheOthers.quorum();
-            if (option != defaultNumber && quorum != null && !quorum.isMetBy(forOption, eligible.weight())) {
+            if (option != defaultNumber
+                    && quorum != null
+                    && !quorum.isMetBy(forOption, eligible.weight())) {
                 dropped.put(option, Trace.Drop.QUORUM);
-            } else if (option != defaultNumber && !defeats(forOption, forDefault, noneOfTheOthers.majorityOf(option))) {
+            } else if (option != defaultNumber
+                    && !defeats(forOption, forDefault, noneOfTheOthers.majorityOf(option))) {
                 dropped.put(option, Trace.Drop.MAJORITY);
             }
         }
@@ -45,7 +48,9 @@ final class DefaultOptionCheck {
     }
 
     private static boolean defeats(BigInteger forOption, BigInteger forDefault, Ratio majority) {
-        return forOption.multiply(majority.denominator()).compareTo(forDefault.multiply(majority.numerator()))
+        return forOption
+                        .multiply(majority.denominator())
+                        .compareTo(forDefault.multiply(majority.numerator()))
                 > 0;
     }
 }

@@ -80,7 +80,8 @@ final class EarlyDecision {
             case SURVEY_DONE, TIED -> false;
             case NO_QUORUM -> bars.stream().noneMatch(passesQuorum);
             case VETOED -> bars.stream().allMatch(passesQuorum.and(vetoed));
-            case SUCCEEDED -> bars.stream().allMatch(passesQuorum.and(vetoed.negate()).and(Bars::approved));
+            case SUCCEEDED ->
+                    bars.stream().allMatch(passesQuorum.and(vetoed.negate()).and(Bars::approved));
             case DEFEATED ->
                     bars.stream().noneMatch(passesQuorum)
                             || bars.stream().allMatch(passesQuorum)

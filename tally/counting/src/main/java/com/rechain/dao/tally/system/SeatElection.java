@@ -73,7 +73,9 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
     private boolean hasSupport(int candidate) {
         DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
         BigInteger defaultOptionVotes =
-                noneOfTheOthers == null ? BigInteger.ZERO : votes(noneOfTheOthers.among(sums.options().size()));
+                noneOfTheOthers == null
+                        ? BigInteger.ZERO
+                        : votes(noneOfTheOthers.among(sums.options().size()));
         return votes(candidate).compareTo(defaultOptionVotes) > 0;
     }
 

@@ -143,7 +143,8 @@ final class SeatsCount {
     /**
      * Transfers the greatest surplus. In a tie, it picks the option that would be eliminated last.
      */
-    private void transfer(SortedMap<Integer, Rational> shown, List<Integer> electedThisRound, Rational quota) {
+    private void transfer(
+            SortedMap<Integer, Rational> shown, List<Integer> electedThisRound, Rational quota) {
         Rational most =
                 surpluses.keySet().stream()
                         .map(scores::get)
@@ -206,7 +207,11 @@ final class SeatsCount {
         tied = tieBreaker.sharing(tiedOptions, weight);
         tied.forEach(option -> scores.put(option, weight));
         recordRound(
-                shown, List.of(), Stream.concat(electedThisRound.stream(), safe.stream()).toList(), null, "");
+                shown,
+                List.of(),
+                Stream.concat(electedThisRound.stream(), safe.stream()).toList(),
+                null,
+                "");
     }
 
     private void assignBallot(TransferableBallot ballot, Rational part) {
@@ -236,7 +241,13 @@ final class SeatsCount {
                         .toList();
         Trace.Round round =
                 new Trace.Round(
-                        each, sum(shown), inactive.shown(), eliminated, electedThisRound, transfer, tieBreak);
+                        each,
+                        sum(shown),
+                        inactive.shown(),
+                        eliminated,
+                        electedThisRound,
+                        transfer,
+                        tieBreak);
         rounds.add(round);
         tieBreaker.remember(round);
     }

@@ -22,6 +22,7 @@ final class StrongestPaths {
     /**
      * A victory of one option over another. The value {@link #none} is weaker than any real
      * victory.
+     *
      * @param won the weight that prefers the winner
      * @param lost the weight that prefers the loser
      * @param measure how victories are compared

@@ -89,7 +89,9 @@ final class TieBreaker {
             case EARLIER_ROUNDS -> {
                 List<Integer> least = leastBefore(tiedOptions);
                 boolean reportsEarlierRounds = least.size() == 1 || edition == Edition.FIRST;
-                yield new Pick(least.getFirst(), reportsEarlierRounds ? TieBreak.EARLIER_ROUNDS : TieBreak.LISTED);
+                yield new Pick(
+                        least.getFirst(),
+                        reportsEarlierRounds ? TieBreak.EARLIER_ROUNDS : TieBreak.LISTED);
             }
         };
     }

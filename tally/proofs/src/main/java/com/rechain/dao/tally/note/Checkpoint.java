@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * A snapshot of the public log: its name ("origin"), its size, and its Merkle root.
+ *
  * @param root in Base64
  */
 public record Checkpoint(String origin, long size, String root) {

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * A text with its signatures, in the C2SP signed-note format.
+ *
  * @param text ends with a line break
  */
 public record SignedNote(String text, List<Line> signatures) {

@@ -56,6 +56,7 @@ public final class ArchivePage {
 
     /**
      * Renders a meeting's page: a link to each vote's file, with no text to translate.
+     *
      * @param decided the title of each vote that has a result
      */
     public static String ofMeeting(String title, Map<UUID, String> decided) {

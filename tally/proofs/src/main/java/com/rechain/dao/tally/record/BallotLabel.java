@@ -6,6 +6,7 @@ import java.util.UUID;
 /**
  * The log record directly before a ballot. It names the voter but not the choice, so an archive can
  * account for a replaced ballot without revealing it.
+ *
  * @param nonce the ballot's nonce, from which the label's salt is derived
  */
 public record BallotLabel(

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A vote's ids, options, rules and times, from which it writes the certified result document.
+ *
  * @param endsAt when it ended
  * @param scheduledEndsAt its end as it was published
  */

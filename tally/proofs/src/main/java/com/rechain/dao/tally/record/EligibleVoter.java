@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One voter of a frozen electorate, as it is hashed into the electorate's Merkle tree.
+ *
  * @param receivedWeight the weight that others have delegated to this voter
  * @param sourcesRoot the Merkle root of these delegations, in hexadecimal; null if there are none
  */

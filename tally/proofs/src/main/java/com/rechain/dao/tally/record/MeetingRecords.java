@@ -133,7 +133,9 @@ public final class MeetingRecords {
         return heldAt == null ? published : published.with("heldAt", heldAt);
     }
 
-    /** @param journalLines the length of the attendance log from which the proxies were taken */
+    /**
+     * @param journalLines the length of the attendance log from which the proxies were taken
+     */
     public static VoteRecord electorate(
             VoteRecord electorate, Collection<UUID> excluded, int journalLines) {
         return electorate.withAll("excluded", sorted(excluded)).with("journalLines", journalLines);
@@ -173,6 +175,7 @@ public final class MeetingRecords {
 
     /**
      * The tellers' record ("sheet") of named paper ballots, which get the time {@code at}.
+     *
      * @param rows the canonical choice of each voter whose paper counts
      * @param setAside the voters whose paper is ignored, because they cast a ballot themselves
      */
@@ -208,7 +211,9 @@ public final class MeetingRecords {
                 .with("blank", urn.blank());
     }
 
-    /** @param journalLines the length of the attendance log from which the attendance was taken */
+    /**
+     * @param journalLines the length of the attendance log from which the attendance was taken
+     */
     public static VoteRecord attended(UUID voteId, Attendance attendance, int journalLines) {
         return new VoteRecord(Kind.ATTENDED, voteId)
                 .withAll("inPerson", sorted(attendance.inPerson()))

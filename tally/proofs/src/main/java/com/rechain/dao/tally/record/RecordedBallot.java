@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A stored ballot and its canonical text. For a token holder's ballot, the text also includes a
  * {@link BallotSignature}.
+ *
  * @param choice the canonical text of the choice
  * @param nonce 32 random hexadecimal digits
  */

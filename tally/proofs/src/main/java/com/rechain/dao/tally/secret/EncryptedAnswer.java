@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 
 /**
  * A ballot's encrypted answer to one question: a 0 or 1 ("tick") for each option.
+ *
  * @param proofs one for each of {@link Question#statements}
  */
 record EncryptedAnswer(Question question, List<Ciphertext> choices, List<List<Proof>> proofs) {

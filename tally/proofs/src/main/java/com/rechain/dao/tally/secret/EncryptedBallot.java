@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Creates and verifies Belenios ballots, and holds the parts that counting needs.
+ *
  * @param credential the public credential that has signed it
  * @param choices the ciphertexts of all questions
  */
@@ -20,6 +21,7 @@ public record EncryptedBallot(String credential, List<Ciphertext> choices) {
 
     /**
      * Encrypts and signs a ballot. If the ticks break the rules, its proofs will not verify.
+     *
      * @param ticks a 0 or 1 for each ciphertext of each question
      */
     public static String encrypt(

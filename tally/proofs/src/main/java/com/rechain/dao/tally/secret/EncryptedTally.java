@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * The homomorphic sum of encrypted ballots, each multiplied by its weight.
+ *
  * @param totals one for each ciphertext of a ballot
  */
 public record EncryptedTally(List<Ciphertext> totals, Count cast) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * A question of a Belenios election. A ballot ticks {@code min} to {@code max} answers.
+ *
  * @param blank whether a ballot can tick nothing, whatever {@code min} is
  */
 public record Question(String text, List<String> answers, boolean blank, int min, int max) {

@@ -37,6 +37,7 @@ final class Anchors {
     /**
      * Compares the archive with the user's own checkpoint. The archive has a consistency proof only
      * for the checkpoint that it was downloaded for; {@link LogSearch} compares any other.
+     *
      * @return the checkpoint that the log search must still compare, if any
      */
     Optional<Checkpoint> checkOwnCheckpoint(boolean isDownloaded, boolean isSearched)

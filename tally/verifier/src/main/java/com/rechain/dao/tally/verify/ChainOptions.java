@@ -13,6 +13,7 @@ import java.util.Optional;
 
 /**
  * The options for checking a vote against a blockchain.
+ *
  * @param nodes the URLs of {@code --rpc}; empty if the chain is not checked
  * @param scans whether {@code --scan} is given, to search for missing token holders
  * @param token the expected ERC-20 token of {@code --token}, as {@code chainId:address}

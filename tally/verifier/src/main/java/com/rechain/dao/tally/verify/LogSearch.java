@@ -139,7 +139,8 @@ final class LogSearch {
         }
         return IntStream.range(0, tile.width())
                 .mapToObj(n ->
-                        Arrays.copyOfRange(bytes, n * STORED_ENTRY_BYTES + 2, (n + 1) * STORED_ENTRY_BYTES))
+                        Arrays.copyOfRange(
+                                bytes, n * STORED_ENTRY_BYTES + 2, (n + 1) * STORED_ENTRY_BYTES))
                 .toList();
     }
 }

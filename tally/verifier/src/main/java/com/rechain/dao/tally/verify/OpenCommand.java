@@ -36,7 +36,8 @@ final class OpenCommand {
     private final SecretMain.Device device;
     private final Findings findings;
 
-    OpenCommand(VerifyOptions options, String accessToken, SecretMain.Device device, Findings findings)
+    OpenCommand(
+            VerifyOptions options, String accessToken, SecretMain.Device device, Findings findings)
             throws CannotVerifyException {
         this.options = options;
         platform = PlatformClient.of(options.source());
@@ -52,7 +53,9 @@ final class OpenCommand {
     String run(RecoverySheet sheet, Optional<String> expected)
             throws CannotVerifyException, IOException, InterruptedException {
         String encrypted =
-                platform.call(proposalId, "/secret/share", accessToken, null).path("share").asText();
+                platform.call(proposalId, "/secret/share", accessToken, null)
+                        .path("share")
+                        .asText();
         BigInteger share = sheet.seed().open(encrypted);
         Verification.Sealed sealed =
                 VerifyMain.verify(options, PlatformClient.ENCRYPTED_ARCHIVE, accessToken, findings)

@@ -63,8 +63,7 @@ final class PlatformClient {
     static PlatformClient of(String url) throws CannotVerifyException {
         Matcher site = SITE.matcher(url);
         if (!site.lookingAt()) {
-            throw new CannotVerifyException(
-                    url + " is no address. It must begin with https://.");
+            throw new CannotVerifyException(url + " is no address. It must begin with https://.");
         }
         Matcher link = AUDIT_LINK.matcher(url);
         return new PlatformClient(site.group(), link.find() ? link.group(1) : null);
@@ -87,10 +86,10 @@ final class PlatformClient {
 
     /**
      * Downloads the archive of the proposal or meeting at a URL, and returns its id.
+     *
      * @param since the size of an earlier checkpoint, or 0
      */
-    UUID downloadArchive(
-            String url, String export, long since, @Nullable String token, Path file)
+    UUID downloadArchive(String url, String export, long since, @Nullable String token, Path file)
             throws CannotVerifyException, InterruptedException {
         Matcher meeting = MEETING_ID.matcher(url);
         boolean isMeeting = meeting.find();
@@ -226,7 +225,8 @@ final class PlatformClient {
 
     private static String detail(HttpURLConnection request) throws IOException {
         try (InputStream body = request.getErrorStream()) {
-            String text = body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY_BYTES), UTF_8);
+            String text =
+                    body == null ? "" : new String(body.readNBytes(MAX_SMALL_BODY_BYTES), UTF_8);
             return StrictJson.parse(text) instanceof Parsed.Accepted<JsonNode>(JsonNode problem)
                     ? problem.path("detail").asText().replaceAll("\\p{Cc}", "?")
                     : "";

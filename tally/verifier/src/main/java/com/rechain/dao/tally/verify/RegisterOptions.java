@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options that compare the voters with the user's member list, or export them.
+ *
  * @param source the archive's path or URL
  * @param wanted the check to run; null if none of these options is given
  */

@@ -39,6 +39,7 @@ public final class SecretMain {
 
     /**
      * The computer that a command runs on.
+     *
      * @param memory the folder that records which totals a trustee has decrypted
      * @param person asks the user a question, and returns whether the answer is yes
      */

@@ -74,7 +74,9 @@ public final class VerifyMain {
         return findings.discrepancies() > 0 ? failed(findings.discrepancies(), out) : CANNOT_CHECK;
     }
 
-    /** @param export the kind of archive to download if the source is a URL */
+    /**
+     * @param export the kind of archive to download if the source is a URL
+     */
     static Verification.Checked verify(
             VerifyOptions options, String export, @Nullable String token, Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {

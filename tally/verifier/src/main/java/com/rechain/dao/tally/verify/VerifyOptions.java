@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The command line of the verifier.
+ *
  * @param source the path of an archive, or the URL of a proposal or a meeting
  * @param earlier the user's own checkpoint, from {@code --checkpoint}
  * @param log the URL of the platform whose whole log is searched

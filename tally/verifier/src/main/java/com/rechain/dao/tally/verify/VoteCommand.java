@@ -51,7 +51,9 @@ final class VoteCommand {
     private final String token;
     private final Findings findings;
 
-    /** @param group the fingerprint of the trustees' group, if the voter has given one */
+    /**
+     * @param group the fingerprint of the trustees' group, if the voter has given one
+     */
     VoteCommand(VerifyOptions options, Optional<String> group, String token, Findings findings)
             throws CannotVerifyException {
         platform = PlatformClient.of(options.source());

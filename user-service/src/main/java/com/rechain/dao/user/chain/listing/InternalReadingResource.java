@@ -50,6 +50,7 @@ public class InternalReadingResource {
 
     /**
      * Requests a page of holders for the vote that runs from {@code at} to {@code until}.
+     *
      * @param token the vote's {@link TokenRule} as JSON
      * @param after the cursor of the page; null for the first
      */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A complete snapshot of token balances (a "reading"), with the rule that turns them into voting
  * weights. A holder is "listed" if the rule gives it weight. The weights never change.
+ *
  * @param holders the number of addresses with a balance, listed or not
  */
 public record Listing(UUID readingId, Block block, long holders, TokenRule rule) {

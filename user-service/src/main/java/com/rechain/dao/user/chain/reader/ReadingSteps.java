@@ -93,7 +93,9 @@ final class ReadingSteps {
         if (current == null || isStuck(current) || (failures > 0 && isReplaced(current.block()))) {
             return begin();
         }
-        return current.scannedBlock() < current.block().number() ? scan(current) : readBalances(current);
+        return current.scannedBlock() < current.block().number()
+                ? scan(current)
+                : readBalances(current);
     }
 
     /**
@@ -175,7 +177,8 @@ final class ReadingSteps {
         List<Address> page =
                 current.block().number() < firstBlock()
                         ? List.of()
-                        : primary.call(c -> AddressRows.page(c, token.id(), current.readUntil(), size));
+                        : primary.call(
+                                c -> AddressRows.page(c, token.id(), current.readUntil(), size));
         if (page.isEmpty()) {
             return current.sum().equals(total)
                     ? new StepOutcome.Complete(current)
@@ -191,7 +194,8 @@ final class ReadingSteps {
             primary.call(c -> TokenRows.markWithoutDelegates(c, token.id()));
             return new StepOutcome.DelegatesLost(e.getMessage());
         }
-        BigInteger sum = holdings.stream().map(Holding::balance).reduce(current.sum(), BigInteger::add);
+        BigInteger sum =
+                holdings.stream().map(Holding::balance).reduce(current.sum(), BigInteger::add);
         if (sum.compareTo(total) > 0) {
             return rescan(current, sum, total);
         }

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * The saved position from which any instance can resume reading a token's balances.
+ *
  * @param scannedBlock the last block whose logs were scanned for holders
  * @param rescans how often the balances did not add up to the supply
  * @param readUntil the id of the last address whose balance is stored

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The balances of an ERC-20 token at one block, or the pending job that reads them.
+ *
  * @param readAt the time that determines a vote's block; null for a daily reading
  * @param progress null until the block is known
  * @param failures the number of consecutive failed attempts

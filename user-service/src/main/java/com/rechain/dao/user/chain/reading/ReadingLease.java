@@ -40,6 +40,7 @@ public record ReadingLease(UUID readingId, UUID owner) {
 
     /**
      * Ends the lease, and schedules the next attempt for {@code dueAt}.
+     *
      * @param failures the number of consecutive failed attempts
      * @param failure the cause if this attempt has failed
      */

@@ -85,7 +85,8 @@ public final class ReadingRows {
     }
 
     /** Keeps a vote's reading at least until {@code until}; returns false if it has expired. */
-    public static boolean extendExpiry(Connection connection, UUID id, Instant until) throws SQLException {
+    public static boolean extendExpiry(Connection connection, UUID id, Instant until)
+            throws SQLException {
         return Sql.of(
                                 "UPDATE token_reading SET expires_at = GREATEST(expires_at, CAST(? AS DATETIME(6))) WHERE id = ? AND state <> 'EXPIRED'")
                         .with(until, id)

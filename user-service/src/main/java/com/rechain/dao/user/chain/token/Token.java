@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An ERC-20 token as it is stored.
+ *
  * @param seenBlock the newest block when the token was looked up
  * @param deployment null until a final block has the contract
  * @param scannedBlock the last block whose logs were scanned

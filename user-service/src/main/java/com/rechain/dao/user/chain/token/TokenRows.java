@@ -97,7 +97,9 @@ public final class TokenRows {
 
     public static int markReady(Connection connection, UUID id, BigInteger supply)
             throws SQLException {
-        return Sql.of(UPDATE_STATE).with(Token.State.READY, supply, null, null, id).update(connection);
+        return Sql.of(UPDATE_STATE)
+                .with(Token.State.READY, supply, null, null, id)
+                .update(connection);
     }
 
     public static int markRefused(Connection connection, Token token, TokenProblem why)

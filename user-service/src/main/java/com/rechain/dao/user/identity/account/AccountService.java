@@ -78,7 +78,8 @@ public class AccountService {
             Handle handle, String displayName, @Nullable String locale) {
         Instant now = clock.instant();
         UUID id = Ids.next();
-        EmailAddress placeholderEmail = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail =
+                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
         NewAccount registered = new NewAccount(handle, placeholderEmail, displayName, locale);
         return persistAndAnnounce(Account.registerClaimant(id, registered, now), now);
     }
@@ -234,6 +235,7 @@ public class AccountService {
 
     /**
      * Ends an account's suspension, in the current transaction.
+     *
      * @return the restored account; empty if no suspended account has this id
      */
     @Transactional(TxType.MANDATORY)

@@ -40,7 +40,8 @@ public class AddresslessAccounts {
                                 + Long.toString(
                                         ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
                                         Character.MAX_RADIX));
-        EmailAddress placeholderEmail = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail =
+                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
         Instant now = clock.instant();
         Account account =
                 Account.addressless(

@@ -68,8 +68,10 @@ public class WalletAccounts {
             return known.view();
         }
         Instant now = clock.instant();
-        EmailAddress placeholderEmail = EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
-        NewAccount newAccount = new NewAccount(handleFor(address), placeholderEmail, address.checksummed(), locale);
+        EmailAddress placeholderEmail =
+                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        NewAccount newAccount =
+                new NewAccount(handleFor(address), placeholderEmail, address.checksummed(), locale);
         Account account = known == null ? Account.register(id, newAccount, now) : known;
         account.openFor(new WalletView(chainId, address.hex()), newAccount, now);
         if (known == null) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A user's contact details.
+ *
  * @param address the confirmed or shared email address; null if there is neither
  * @param shared whether a member without their own address shares this one with others
  */

@@ -79,7 +79,9 @@ public class LinkTokens {
         if (!TOKEN_PATTERN.matcher(token).matches()) {
             return Optional.empty();
         }
-        UUID id = Ids.fromBytes(Arrays.copyOf(Base64.getUrlDecoder().decode(token), HALF_TOKEN_BYTES));
+        UUID id =
+                Ids.fromBytes(
+                        Arrays.copyOf(Base64.getUrlDecoder().decode(token), HALF_TOKEN_BYTES));
         return MessageDigest.isEqual(bytes(token(id, subject)), bytes(token))
                 ? Optional.of(id)
                 : Optional.empty();

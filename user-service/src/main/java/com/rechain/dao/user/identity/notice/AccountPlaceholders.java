@@ -22,7 +22,8 @@ public class AccountPlaceholders {
         Map<String, String> placeholders = new HashMap<>();
         placeholders.put("handle", account.handle());
         placeholders.put("displayName", account.displayName());
-        Optional.ofNullable(account.timeZone()).ifPresent(zone -> placeholders.put("timeZone", zone));
+        Optional.ofNullable(account.timeZone())
+                .ifPresent(zone -> placeholders.put("timeZone", zone));
         return placeholders;
     }
 

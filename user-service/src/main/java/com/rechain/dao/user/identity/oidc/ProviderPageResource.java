@@ -141,7 +141,8 @@ public class ProviderPageResource {
     /** The success page, with the session cookies that the web app needs for an access token. */
     private static Response done(PageTexts texts, Response signedIn) {
         String html =
-                new PageHtml(texts).notice(texts.get("done.title"), texts.get(TEXT_KEY_PREFIX + ".done"));
+                new PageHtml(texts)
+                        .notice(texts.get("done.title"), texts.get(TEXT_KEY_PREFIX + ".done"));
         return Response.fromResponse(PageResponses.of(200, html))
                 .cookie(signedIn.getCookies().values().toArray(NewCookie[]::new))
                 .build();

@@ -47,7 +47,9 @@ public class PasskeyOptionsResource {
     public Response options() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? passkeys.options(me).map(NoStoreResponses::ok).orElseGet(RelyingParty::unavailableResponse)
+                ? passkeys.options(me)
+                        .map(NoStoreResponses::ok)
+                        .orElseGet(RelyingParty::unavailableResponse)
                 : RecentSignIn.signInRequiredResponse();
     }
 }

@@ -147,7 +147,8 @@ class Passkeys {
             return new TooMany();
         }
         rows.insert(passkey);
-        List<String> recoveryCodes = factors.completeAddition(accountId, MailNotice.PASSKEY_ADDED, codes);
+        List<String> recoveryCodes =
+                factors.completeAddition(accountId, MailNotice.PASSKEY_ADDED, codes);
         return new Added(new NewPasskeyView(PasskeyView.of(passkey), recoveryCodes));
     }
 

@@ -37,7 +37,8 @@ public class HashPool {
                         TimeUnit.SECONDS,
                         queue(config.queue()),
                         Thread.ofPlatform().daemon().name("password-hash-", 0).factory());
-        hashTimer = Timer.builder("dao.passwords.hash").publishPercentileHistogram().register(metrics);
+        hashTimer =
+                Timer.builder("dao.passwords.hash").publishPercentileHistogram().register(metrics);
         Gauge.builder("dao.passwords.hash.queued", threads, pool -> pool.getQueue().size())
                 .register(metrics);
         Gauge.builder("dao.passwords.hash.running", threads, ThreadPoolExecutor::getActiveCount)

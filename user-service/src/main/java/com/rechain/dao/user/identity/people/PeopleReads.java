@@ -71,7 +71,8 @@ class PeopleReads {
                         .toList();
         return List.copyOf(
                 freshness
-                        .fromCache(requiredMicros -> cache.getAll(sorted, requiredMicros, _ -> true, loader))
+                        .fromCache(requiredMicros ->
+                                cache.getAll(sorted, requiredMicros, _ -> true, loader))
                         .values());
     }
 

@@ -30,6 +30,7 @@ final class ArchiveReadme {
 
     /**
      * The README for {@code account}.
+     *
      * @param acceptLanguage the languages of the browser, for an account without a language
      */
     static String of(AccountView account, @Nullable String acceptLanguage, Instant now) {

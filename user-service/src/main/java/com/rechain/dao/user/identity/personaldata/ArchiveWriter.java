@@ -52,7 +52,8 @@ class ArchiveWriter {
      */
     void write(AccountView account, String readme, OutputStream output) throws IOException {
         // Deliberately not closed on failure, because closing would complete the file.
-        ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output, BUFFER_BYTES), UTF_8);
+        ZipOutputStream zip =
+                new ZipOutputStream(new BufferedOutputStream(output, BUFFER_BYTES), UTF_8);
         Instant now = clock.instant();
         begin(zip, "README.txt", now);
         zip.write(readme.getBytes(UTF_8));

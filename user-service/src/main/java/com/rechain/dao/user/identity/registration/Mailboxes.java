@@ -30,7 +30,9 @@ class Mailboxes {
             return false;
         }
         Sql others =
-                Sql.of(LOCK_OTHER_SPELLINGS.formatted(String.join(", ", Collections.nCopies(keys.size(), "?"))));
+                Sql.of(
+                        LOCK_OTHER_SPELLINGS.formatted(
+                                String.join(", ", Collections.nCopies(keys.size(), "?"))));
         keys.forEach(others::with);
         return primary.call(c -> others.first(c, _ -> true)).isPresent();
     }

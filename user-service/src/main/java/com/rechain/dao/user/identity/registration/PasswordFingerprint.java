@@ -32,8 +32,7 @@ public class PasswordFingerprint {
         values.add(request.displayName());
         values.add(
                 HexFormat.of()
-                        .formatHex(
-                                hmac.of(request.password().getBytes(StandardCharsets.UTF_8))));
+                        .formatHex(hmac.of(request.password().getBytes(StandardCharsets.UTF_8))));
         // Omit a null locale, so that the previous release computes the same fingerprint.
         if (request.locale() != null) {
             values.add(request.locale());

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what to do with a refresh token that a client sends, as a pure function of the token's
  * state.
+ *
  * <p>A token can be used once: it is then rotated, that is, replaced by a new one. A second use
  * means that two clients have it and one may have stolen it, so the session ends. The exception is
  * a grace period for the same client, because clients retry after lost responses, possibly several

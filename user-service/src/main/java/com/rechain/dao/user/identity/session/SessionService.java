@@ -79,7 +79,8 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     /** Starts a session for a wallet whose signature was just verified. */
     @Transactional
     public OpenedSession startForWallet(UUID accountId, Client client, boolean isContract) {
-        boolean isShortened = isContract && CONTRACT_WALLET_LIFETIME.compareTo(config.absolute()) < 0;
+        boolean isShortened =
+                isContract && CONTRACT_WALLET_LIFETIME.compareTo(config.absolute()) < 0;
         return open(accountId, client, isShortened ? CONTRACT_WALLET_LIFETIME : config.absolute());
     }
 

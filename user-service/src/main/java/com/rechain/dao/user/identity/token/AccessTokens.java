@@ -68,6 +68,7 @@ public class AccessTokens {
     /**
      * Issues an access token for a mailed ballot link, limited to {@code grant}. As with programs,
      * a verifier that does not know its scope refuses it.
+     *
      * @param linkId used as the session id, so that revoking the link ends the access
      * @throws ProblemException {@code unavailable} while there is no key to sign with
      */

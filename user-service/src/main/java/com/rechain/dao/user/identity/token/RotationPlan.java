@@ -10,9 +10,10 @@ import java.util.Optional;
 /**
  * The next steps in rotating the keys that sign access tokens: a pure function of the time and the
  * existing keys.
+ *
  * @param nextActivatesAt when the key to create now begins to sign; empty if no new key is due
  * @param retired the ids of the keys to delete: revoked ones, and those whose last token has
- * expired
+ *     expired
  */
 record RotationPlan(Optional<Instant> nextActivatesAt, List<String> retired) {
     // Covers the clock skew that verifiers allow, so that a key is deleted only when no verifier

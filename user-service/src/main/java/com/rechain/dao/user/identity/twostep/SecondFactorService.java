@@ -68,8 +68,9 @@ class SecondFactorService {
 
     /**
      * Signs in with the ticket from the password step and a second factor.
+     *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
-     * does not count
+     *     does not count
      */
     SecondFactorOutcome signIn(SecondFactorRequest request, Client client) {
         Optional<SignInTicket> ticket = tickets.open(request.ticket());

@@ -29,7 +29,9 @@ class SecondFactorStep implements SecondStep {
     @Override
     public Optional<Problem> challengeFor(AccountView account) {
         Factors accountFactors = factors.of(account.id());
-        return accountFactors.areRequired() ? Optional.of(ask(account, accountFactors)) : Optional.empty();
+        return accountFactors.areRequired()
+                ? Optional.of(ask(account, accountFactors))
+                : Optional.empty();
     }
 
     private Problem ask(AccountView account, Factors accountFactors) {

@@ -94,7 +94,8 @@ public class Suspensions {
     private void notifyUser(AccountView account, MailNotice notice, Map<String, String> more) {
         account.noticeAddress()
                 .ifPresent(address -> {
-                    Map<String, String> placeholders = new HashMap<>(AccountPlaceholders.of(account));
+                    Map<String, String> placeholders =
+                            new HashMap<>(AccountPlaceholders.of(account));
                     placeholders.putAll(more);
                     mails.request(notice, address, account.id(), placeholders);
                 });

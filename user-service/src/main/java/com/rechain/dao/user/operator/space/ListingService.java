@@ -55,7 +55,8 @@ class ListingService {
     @Transactional
     void set(UUID operatorId, PlatformSpaceView space, ListingRequest request) {
         if (request.official()) {
-            spacesOf(space.token()).forEach(id -> setOfficial(operatorId, id, id.equals(space.id())));
+            spacesOf(space.token())
+                    .forEach(id -> setOfficial(operatorId, id, id.equals(space.id())));
         } else {
             setOfficial(operatorId, space.id(), false);
         }
@@ -79,7 +80,8 @@ class ListingService {
                                     "token",
                                     "must be false for a space without a token"));
         }
-        return primary.call(Sql.of(LOCK_SPACES_OF_TOKEN).with(token.contract(), token.chainId())::ids);
+        return primary.call(
+                Sql.of(LOCK_SPACES_OF_TOKEN).with(token.contract(), token.chainId())::ids);
     }
 
     private void setOfficial(UUID operatorId, UUID spaceId, boolean official) {

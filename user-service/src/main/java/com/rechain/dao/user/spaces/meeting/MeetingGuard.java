@@ -68,6 +68,7 @@ public class MeetingGuard {
     /**
      * Throws {@code state-conflict} unless the meeting has been announced and its minutes are not
      * finished. Canceled meetings and rehearsals are rejected too.
+     *
      * @param refusal the start of the error message for a rehearsal
      */
     public static Meeting requireUnderWay(Meeting meeting, String refusal) {

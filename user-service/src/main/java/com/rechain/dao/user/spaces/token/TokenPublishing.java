@@ -105,7 +105,8 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
         if (!isSecret && !isSecretByDefault) {
             return null;
         }
-        Optional<Listing.Totals> totals = listings.newestFromPrimary(rule(space)).map(listings::totals);
+        Optional<Listing.Totals> totals =
+                listings.newestFromPrimary(rule(space)).map(listings::totals);
         return totals.orElse(Listing.Totals.NONE).weight().toString();
     }
 

@@ -112,7 +112,9 @@ public final class TallyRows {
      */
     public static Optional<Instant> lastFirstCast(Connection connection, UUID proposalId)
             throws SQLException {
-        return Sql.of(LATEST_CAST_AT).with(proposalId).first(connection, row -> Columns.instant(row, 1));
+        return Sql.of(LATEST_CAST_AT)
+                .with(proposalId)
+                .first(connection, row -> Columns.instant(row, 1));
     }
 
     /** Adds the change of a counter to a tally. */

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A wallet's signature of a ballot.
+ *
  * @param revision the ballot's number among this voter's ballots, from 1
  * @param hex the signature as it was sent: 0x and lower-case digits
  * @param block the block at which a contract wallet accepted it; null for the signature of a key

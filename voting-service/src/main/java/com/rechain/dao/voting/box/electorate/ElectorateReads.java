@@ -95,8 +95,8 @@ public class ElectorateReads {
 
     /** Whether a member has delegated their entire weight directly to this proxy holder. */
     public boolean holdsAllOf(UUID proposalId, UUID holderId, UUID giverId) {
-        return reads.read(
-                connection -> FlowRows.delegatesEntireWeight(connection, proposalId, giverId, holderId));
+        return reads.read(connection ->
+                FlowRows.delegatesEntireWeight(connection, proposalId, giverId, holderId));
     }
 
     public boolean isVoter(UUID proposalId, UUID userId) {

@@ -28,7 +28,8 @@ AND flow.amount = entry.own_weight + entry.received_weight\
 
     private FlowRows() {}
 
-    static boolean delegatesEntireWeight(Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
+    static boolean delegatesEntireWeight(
+            Connection connection, UUID proposalId, UUID ownerId, UUID targetId)
             throws SQLException {
         return Sql.of(FLOW_OF_ENTIRE_WEIGHT)
                 .with(proposalId, ownerId, targetId)

@@ -12,7 +12,8 @@ final class StopRows {
 
     private StopRows() {}
 
-    static int markStopped(Connection connection, UUID proposalId, String state) throws SQLException {
+    static int markStopped(Connection connection, UUID proposalId, String state)
+            throws SQLException {
         return Sql.of(MARK).with(state, proposalId).update(connection);
     }
 }

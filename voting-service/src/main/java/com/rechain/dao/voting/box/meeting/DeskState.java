@@ -163,7 +163,8 @@ public final class DeskState {
         int[] marks = new int[BUCKETS];
         Map<UUID, Set<Integer>> bucketsByMember = new HashMap<>();
         for (JournalEntry entry : entries) {
-            Set<Integer> touched = bucketsByMember.computeIfAbsent(entry.memberId(), DeskState::ownBucket);
+            Set<Integer> touched =
+                    bucketsByMember.computeIfAbsent(entry.memberId(), DeskState::ownBucket);
             if (entry.isProxy()) {
                 touched.add(bucketOf(entry.holderId()));
                 bucketsByMember

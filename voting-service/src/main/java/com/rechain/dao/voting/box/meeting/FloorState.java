@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The live state of a meeting: its agenda, its current item and who is present.
+ *
  * @param subjectId the item or amendment that the chair called last
  * @param desk the log of check-ins and proxies, with the current attendance
  */

@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored entry of a meeting's journal, the log of arrivals, departures and proxies.
+ *
  * @param number the position among the meeting's entries, from 1
  * @param isPending whether it is not effective: it awaits a second officer, or undoes an entry that
- * does
+ *     does
  * @param correction the number of the correction that this entry is, confirms or discards. A
- * correction would change an earlier vote, and so needs a second officer
+ *     correction would change an earlier vote, and so needs a second officer
  * @param undoes the number of the entry that it undoes or, as a correction, asks to undo
  * @param isPostponed whether the undo was caused by a postponement rather than an officer
  * @param carriedFrom the earlier meeting in which a proxy was given

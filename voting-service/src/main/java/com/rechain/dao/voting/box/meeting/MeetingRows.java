@@ -22,7 +22,8 @@ final class MeetingRows {
             "UPDATE meeting SET version = ?, logged_steps = ?, document = ? WHERE meeting_id = ?";
     private static final String ANNOUNCE =
             "UPDATE meeting SET announced_version = GREATEST(announced_version, ?) WHERE meeting_id = ?";
-    private static final String SET_SUBJECT = "UPDATE meeting SET subject_id = ? WHERE meeting_id = ?";
+    private static final String SET_SUBJECT =
+            "UPDATE meeting SET subject_id = ? WHERE meeting_id = ?";
     private static final String SET_ENTRY_COUNT =
             "UPDATE meeting SET journal_entries = ? WHERE meeting_id = ?";
 
@@ -30,6 +31,7 @@ final class MeetingRows {
 
     /**
      * A meeting's row without its JSON document.
+     *
      * @param announcedVersion the highest version that an event named but that could not be fetched
      * @param loggedSteps how many of the meeting's steps are already in the public log
      */

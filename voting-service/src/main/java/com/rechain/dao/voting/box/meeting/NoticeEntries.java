@@ -60,7 +60,9 @@ public final class NoticeEntries {
                             && members.containsKey(proxy.holderId())
                             && !origin.holders().containsKey(proxy.holderId());
             if (isValid
-                    && (limit == null || proxiesPerHolder.merge(proxy.holderId(), 1, Integer::sum) <= limit)) {
+                    && (limit == null
+                            || proxiesPerHolder.merge(proxy.holderId(), 1, Integer::sum)
+                                    <= limit)) {
                 JournalLine line =
                         new JournalLine(
                                 JournalLine.Kind.PROXY,

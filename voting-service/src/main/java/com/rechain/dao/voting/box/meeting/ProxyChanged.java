@@ -13,6 +13,7 @@ import java.util.UUID;
 
 /**
  * The event meeting.proxy-changed.v1, which triggers mails to both parties of a proxy.
+ *
  * @param holds true if {@code holderId} now represents {@code giverId}; false if that has ended
  */
 public record ProxyChanged(

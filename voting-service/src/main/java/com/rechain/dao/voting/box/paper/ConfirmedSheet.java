@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tellers' confirmed record (sheet) of paper ballots, as it is in the public log. Counting
  * reads only this, so paper ballots cannot count without being logged.
+ *
  * @param urn the totals if the ballots are anonymous; null if each voter's choice is listed
  * @param cast the number and weight of the sheet's ballots
  */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a sheet, the tellers' record of a vote's paper ballots, without its rows.
+ *
  * @param version counts the edits
  * @param waivedBy the officer who decided, or proposed, to count without paper
  * @param handedOver whether the sheet is ready for a second officer to confirm
@@ -39,6 +40,7 @@ public record Sheet(
 
     /**
      * A voter on a sheet, with a canonical choice unless the sheet has only totals (an urn).
+     *
      * @param enteredBy null until it is stored, and in the rows of earlier versions
      */
     public record Line(UUID voterId, @Nullable String choice, @Nullable UUID enteredBy) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The totals of anonymous paper ballots, and the previous totals if another officer entered them.
+ *
  * @param urn the totals; null if the tellers entered a choice for each voter instead
  * @param by the officer who last changed the totals
  */

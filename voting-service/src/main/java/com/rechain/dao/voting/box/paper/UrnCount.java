@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides a vote together with its urn, if any: the hand-counted totals of anonymous ballots.
+ *
  * @param inUrn the number and weight of the ballots in the urn
  */
 public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {

@@ -91,7 +91,8 @@ public class BallotExportResource {
                                             enumeration = {"csv", "xlsx"},
                                             defaultValue = "csv"))
                     @Nullable String format,
-            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION) @Nullable Boolean names) {
+            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION)
+                    @Nullable Boolean names) {
         TableFormat wanted = TableFormat.of(format);
         return whenVisible(
                 proposalId,
@@ -128,7 +129,8 @@ public class BallotExportResource {
                                             enumeration = {"csv", "xlsx"},
                                             defaultValue = "csv"))
                     @Nullable String format,
-            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION) @Nullable Boolean names) {
+            @QueryParam("names") @Parameter(description = NAMES_DESCRIPTION)
+                    @Nullable Boolean names) {
         TableFormat wanted = TableFormat.of(format);
         return whenVisible(
                 proposalId,

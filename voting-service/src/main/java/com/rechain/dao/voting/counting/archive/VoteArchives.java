@@ -61,14 +61,16 @@ public class VoteArchives {
 
     /**
      * The signed checkpoint of the public log that an archive's proofs lead to.
+     *
      * @param since the size of a checkpoint that the caller has seen, or 0
      * @param fresh microseconds on the primary's clock; reads this fresh include all of the
-     * checkpoint
+     *     checkpoint
      */
     public record Anchor(SignedCheckpoint checkpoint, long since, long fresh) {}
 
     /**
      * The vote to archive, with its outcome and result document.
+     *
      * @param last the vote's last log record, which the checkpoint must cover
      */
     public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
@@ -135,8 +137,8 @@ public class VoteArchives {
      * The smallest log size that includes a record; 0 if it predates the log, and the maximum if it
      * has no position yet.
      */
-    private static long minLogSizeIncluding(Connection connection, UUID proposalId, VoteRecord.Kind kind)
-            throws SQLException {
+    private static long minLogSizeIncluding(
+            Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
         Optional<LogEntry> entry = LogRecordRows.find(connection, proposalId, kind);
         return entry.isEmpty()
                 ? 0

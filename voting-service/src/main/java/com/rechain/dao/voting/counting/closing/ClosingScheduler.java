@@ -18,7 +18,8 @@ public class ClosingScheduler {
     private final BooleanSupplier hasOverduePaperBallots;
 
     ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
-        hasEndedVotes = work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
+        hasEndedVotes =
+                work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
         hasOverduePaperBallots = work.watch("sheets", now -> List.of(SheetRows.overdue(now)));
         this.closer = closer;
     }

@@ -28,7 +28,8 @@ record ResultCertified(
     static final String TYPE = "result.certified.v1";
 
     private static final int MAX_DOCUMENT_LENGTH = 500_000;
-    private static final List<String> DETAIL_FIELDS = List.of("rounds", "pairs", "paths", "spending");
+    private static final List<String> DETAIL_FIELDS =
+            List.of("rounds", "pairs", "paths", "spending");
 
     static ResultCertified of(StoredResult row, UUID spaceId) {
         boolean abridged = row.document().length() > MAX_DOCUMENT_LENGTH;

@@ -17,6 +17,7 @@ import java.util.UUID;
 
 /**
  * A small sample vote for the API's documentation. Each ballot has a weight of ten.
+ *
  * @param rules the rules that differ from the defaults of the system, as JSON
  * @param ballots the voters' choices, as a JSON array
  */

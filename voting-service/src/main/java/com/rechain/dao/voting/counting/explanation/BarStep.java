@@ -11,6 +11,7 @@ import java.util.Map;
 /**
  * A step in the explanation of a result: a threshold ("bar") such as the quorum. It is reached if
  * {@code measured × denominator} is more than, or at least, {@code whole × numerator}.
+ *
  * @param base what was measured
  * @param left the first product
  * @param right the second product

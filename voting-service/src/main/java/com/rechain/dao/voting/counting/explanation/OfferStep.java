@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A step in the explanation of a budget vote: whether an option was funded when its turn came.
+ *
  * @param left the money that was left when its turn came
  * @param tieBreak the rule that put it before others with equal support, if there were any
  */

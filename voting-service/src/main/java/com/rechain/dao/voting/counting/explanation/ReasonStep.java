@@ -11,6 +11,7 @@ import java.util.Set;
 
 /**
  * A step in the explanation of a result: one reason for the outcome, as a sentence.
+ *
  * @param options the options that the sentence names
  */
 record ReasonStep(StepCode code, String text, List<Option> options) implements Step {

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A step in the explanation of a ranked vote: a round in which options win or are eliminated.
+ *
  * @param round its number, from 1
  * @param standing the options that are still in the race, with their weight
  * @param continuing the weight of all ballots that still count; the next four are the weight of
- * those that no longer count, by reason
+ *     those that no longer count, by reason
  * @param elected the options that win in this round
  * @param transfer the part of a winner's ballots that goes on to other options
  * @param eliminated the options that are eliminated after this round

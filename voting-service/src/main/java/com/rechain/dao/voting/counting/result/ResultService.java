@@ -76,7 +76,9 @@ public class ResultService {
 
     private Versioned<Optional<PreparedResponse>> load(ResultKey key, long requiredMicros) {
         Versioned<Optional<StoredResult>> row =
-                reads.read(requiredMicros, connection -> ResultRows.find(connection, key.proposalId()));
+                reads.read(
+                        requiredMicros,
+                        connection -> ResultRows.find(connection, key.proposalId()));
         Optional<Box> box = boxes.find(key.proposalId());
         return new Versioned<>(
                 row.version(),

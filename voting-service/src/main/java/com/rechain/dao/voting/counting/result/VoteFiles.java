@@ -56,7 +56,8 @@ class VoteFiles {
         JsonNode result = StrictJson.parse(stored.document()).orElseThrow();
         ArrayNode choices = JsonNodeFactory.instance.arrayNode();
         box.choices().forEach(choices::add);
-        UrnCount count = reads.read(requiredMicros, connection -> UrnCount.find(connection, box)).value();
+        UrnCount count =
+                reads.read(requiredMicros, connection -> UrnCount.find(connection, box)).value();
         out.write(
                 "{\"choices\":%s,\n\"rules\":%s,\n\"eligible\":%s,\n%s\"ballots\":["
                         .formatted(
@@ -90,7 +91,8 @@ class VoteFiles {
         return "\"urn\":" + json + ",\n";
     }
 
-    private Count writeBallots(UUID proposalId, long requiredMicros, Writer out) throws IOException {
+    private Count writeBallots(UUID proposalId, long requiredMicros, Writer out)
+            throws IOException {
         Count written = Count.ZERO;
         String separator = "\n";
         List<Ballot> page = page(proposalId, Ids.BEFORE_ALL, requiredMicros);

@@ -79,7 +79,9 @@ public class TallyAnnouncer {
         due.forEach(changed::remove);
         for (List<UUID> ofShard :
                 due.stream()
-                        .collect(Collectors.groupingBy(id -> ShardSlot.of(id) % outboxConfig.relays()))
+                        .collect(
+                                Collectors.groupingBy(
+                                        id -> ShardSlot.of(id) % outboxConfig.relays()))
                         .values()) {
             ofShard.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).forEach(this::tryToAnnounce);
         }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data from which a running tally is computed, read over one connection.
+ *
  * @param totals the totals of a secret vote, once they are decrypted
  * @param count the hand-counted totals of anonymous ballots (the urn), if any
  */

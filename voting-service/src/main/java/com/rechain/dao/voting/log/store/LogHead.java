@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current state of the public log.
+ *
  * @param tree the Merkle tree of the signed entries; a copy that the reader may extend
  * @param signed the latest checkpoint; null at the first start, and after a restore
  * @param witnessed the last checkpoint that witnesses (other parties' servers) have cosigned

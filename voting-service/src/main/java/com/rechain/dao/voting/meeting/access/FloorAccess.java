@@ -65,7 +65,9 @@ public class FloorAccess {
         boolean isAllowedByCachedCopy =
                 floor.meeting().officers().includes(userId())
                         || role(floor, userId()).filter(SpaceRole::isOwnerOrAdmin).isPresent();
-        return isAllowedByCachedCopy && !caller.require().hasBallotLink() ? floor : requireOfficer(meetingId);
+        return isAllowedByCachedCopy && !caller.require().hasBallotLink()
+                ? floor
+                : requireOfficer(meetingId);
     }
 
     public FloorState requireOfficer(UUID meetingId) {
@@ -110,7 +112,8 @@ public class FloorAccess {
             UUID meetingId, BiPredicate<MeetingOfficers, UUID> holdsOffice, String office) {
         requireMember(meetingId);
         FloorState floor = floors.refresh(meetingId);
-        if (caller.require().hasBallotLink() || !holdsOffice.test(floor.meeting().officers(), userId())) {
+        if (caller.require().hasBallotLink()
+                || !holdsOffice.test(floor.meeting().officers(), userId())) {
             throw forbidden("Only %s of the meeting can do this.".formatted(office));
         }
         return floor;
@@ -125,7 +128,8 @@ public class FloorAccess {
                     when floor.desk().present().contains(userId)
                             || floor.meeting().officers().includes(userId) ->
                     Optional.of(SpaceRole.MEMBER);
-            case Membership.Unknown _ -> throw new ProblemException(SpaceRoles.membershipUnavailable());
+            case Membership.Unknown _ ->
+                    throw new ProblemException(SpaceRoles.membershipUnavailable());
         };
     }
 

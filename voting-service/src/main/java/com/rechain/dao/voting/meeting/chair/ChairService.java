@@ -118,7 +118,8 @@ class ChairService {
                 || open.stream().anyMatch(vote -> progress.phase(vote) != FloorPhase.ACTIVE)) {
             throw floor.refusal("Only a postal meeting can be extended, while its votes are open.");
         }
-        List<Box> openBoxes = open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
+        List<Box> openBoxes =
+                open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
         VoteEnds.requireLater(openBoxes.getFirst(), floor.meeting().details().endsAt(), endsAt);
         Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
         openBoxes.forEach(box -> ends.extend(box, by, extended.details().endsAt()));

@@ -34,7 +34,9 @@ public record OpenVoteRequest(
                 subjectId,
                 textHash,
                 Objects.requireNonNullElse(kind, MeetingVote.VoteKind.FIRST),
-                excluded == null ? inheritedExclusions(seen) : excluded.stream().distinct().toList(),
+                excluded == null
+                        ? inheritedExclusions(seen)
+                        : excluded.stream().distinct().toList(),
                 heldAt,
                 seen.votes().size(),
                 withdrawn);

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a meeting's check-in desk: the checked-in members, and all proxies.
+ *
  * @param journal the number of entries in the attendance log
  */
 @Schema(name = "Desk")

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A member's own presence and proxies at a meeting.
+ *
  * @param journal the number of entries in the attendance log when this was read
  * @param mark the member's bucket, an index into the meeting's change counters ({@code marks})
  */

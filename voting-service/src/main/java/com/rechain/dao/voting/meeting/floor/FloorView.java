@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The live state of a meeting. It is the same for all readers, and never has a running tally.
+ *
  * @param journal the number of entries in the attendance log
  * @param marks change counters, one per bucket of members, so that only affected clients reload
  */

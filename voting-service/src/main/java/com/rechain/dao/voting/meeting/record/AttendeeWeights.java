@@ -51,7 +51,8 @@ record AttendeeWeights(WeightScale scale, List<MeetingRecord.Attendee> attendees
             List<UUID> people,
             Map<UUID, MeetingRecord.Attendee> found)
             throws SQLException {
-        for (List<UUID> some : people.stream().gather(Gatherers.windowFixed(IDS_PER_QUERY)).toList()) {
+        for (List<UUID> some :
+                people.stream().gather(Gatherers.windowFixed(IDS_PER_QUERY)).toList()) {
             Sql.of(WEIGHTS)
                     .with(box.proposalId())
                     .add(Sql.marks(some.size()), some.toArray())

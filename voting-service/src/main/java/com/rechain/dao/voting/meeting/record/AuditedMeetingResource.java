@@ -86,7 +86,8 @@ public class AuditedMeetingResource {
             description = "The journal is in the archive.")
     @APIResponseSchema(value = MinutesView.class, responseDescription = "The facts")
     public Response minutes(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID meetingId) {
         FloorState floor = access.meeting(secret, meetingId);
@@ -119,7 +120,8 @@ public class AuditedMeetingResource {
                             mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
     public Response archive(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID meetingId,
             @QueryParam("since")

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored sheet (the tellers' record of paper ballots), with the data to check it against.
+ *
  * @param confirmedBy null until the sheet is confirmed
  * @param tooFewOnline whether a secret vote has too few online ballots to be decrypted
  */

@@ -48,6 +48,7 @@ import org.jboss.logging.Logger;
  * Moves a sheet of paper ballots through the two-person rule: one officer hands it over, and a
  * second confirms it. It can also be waived, to count without paper. Each step locks the box, is
  * idempotent, and returns an error if it is refused.
+ *
  * <p>One officer alone can waive only a sheet that never had a row. Any other sheet must be
  * emptied, handed over and confirmed.
  */

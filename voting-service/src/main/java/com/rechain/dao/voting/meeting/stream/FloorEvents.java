@@ -29,6 +29,7 @@ class FloorEvents {
 
     /**
      * A snapshot of a meeting with its turnout and attendance.
+     *
      * @param id a hash of the content, ignoring the server time
      * @param number increases with each snapshot in this process
      */

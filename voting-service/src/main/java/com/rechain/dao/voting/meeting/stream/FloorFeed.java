@@ -75,7 +75,8 @@ final class FloorFeed {
      */
     void follow(boolean receivesAllChanges) throws InterruptedException {
         FloorProgress shown = newest().progress();
-        long dueNanos = Math.min(pace.nanosUntilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
+        long dueNanos =
+                Math.min(pace.nanosUntilCounts(System.nanoTime()), events.nanosUntilAnEnd(shown));
         long pollNanos = FloorPace.POLL.toNanos();
         boolean mayHaveChanged =
                 changeSignals.tryAcquire(Math.min(dueNanos, pollNanos), TimeUnit.NANOSECONDS)

@@ -36,7 +36,11 @@ final class MeetingTerms implements MemberTerms {
     private BigInteger excludedWeight = BigInteger.ZERO;
 
     MeetingTerms(
-            Box box, MeetingPart part, Floors floors, JournalFile journalFile, RegisterHash register) {
+            Box box,
+            MeetingPart part,
+            Floors floors,
+            JournalFile journalFile,
+            RegisterHash register) {
         this.box = box;
         this.part = part;
         this.floors = floors;

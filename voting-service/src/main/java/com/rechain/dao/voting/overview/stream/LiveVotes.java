@@ -79,7 +79,9 @@ public class LiveVotes {
         metrics.watch(streams);
         caches.observe(this::onChanged);
         every(POLL_INTERVAL_MILLIS, this::poll);
-        every(config.heartbeat().toMillis() / OpenStreams.PARTS, streams::sendHeartbeatsToNextBucket);
+        every(
+                config.heartbeat().toMillis() / OpenStreams.PARTS,
+                streams::sendHeartbeatsToNextBucket);
     }
 
     /** Ends all streams, because the shutdown waits for running requests. */

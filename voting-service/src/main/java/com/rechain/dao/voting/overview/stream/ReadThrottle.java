@@ -32,7 +32,8 @@ final class ReadThrottle {
     synchronized void recordChange(long commit) {
         if (commit > includedCommit) {
             newestCommit = Math.max(newestCommit, commit);
-            oldestUnreadCommit = oldestUnreadCommit == 0 ? commit : Math.min(oldestUnreadCommit, commit);
+            oldestUnreadCommit =
+                    oldestUnreadCommit == 0 ? commit : Math.min(oldestUnreadCommit, commit);
         }
     }
 

@@ -63,9 +63,11 @@ class OwnBallots {
         return id -> voted.getOrDefault(id, false);
     }
 
-    private Map<UUID, Boolean> load(UUID callerId, List<UUID> ids, Known before, long requiredMicros) {
+    private Map<UUID, Boolean> load(
+            UUID callerId, List<UUID> ids, Known before, long requiredMicros) {
         Versioned<List<UUID>> found =
-                reads.read(requiredMicros, connection -> SummaryRows.voted(connection, callerId, ids));
+                reads.read(
+                        requiredMicros, connection -> SummaryRows.voted(connection, callerId, ids));
         Map<UUID, Boolean> voted = new HashMap<>(before.voted());
         ids.forEach(id -> voted.put(id, found.value().contains(id)));
         known.put(

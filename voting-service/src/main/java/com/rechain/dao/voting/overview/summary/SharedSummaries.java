@@ -62,6 +62,7 @@ public class SharedSummaries {
 
     /**
      * A summary for a reader without a ballot.
+     *
      * @param asOf the time up to which it includes all ballots, in microseconds
      * @param steadyUntil the time until which only an announced change can outdate it
      */
@@ -117,7 +118,8 @@ public class SharedSummaries {
      */
     public List<TallyReading> readTallies(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Figures> read = reads.read(requiredMicros, connection -> figures(connection, ids, now));
+        Versioned<Figures> read =
+                reads.read(requiredMicros, connection -> figures(connection, ids, now));
         Instant asOf = Micros.toInstant(read.version());
         List<TallyReading> readings = new ArrayList<>();
         for (ListedVote vote : read.value().votes()) {
@@ -151,7 +153,8 @@ public class SharedSummaries {
 
     private Versioned<Map<UUID, Summarized>> load(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Figures> read = reads.read(requiredMicros, connection -> figures(connection, ids, now));
+        Versioned<Figures> read =
+                reads.read(requiredMicros, connection -> figures(connection, ids, now));
         List<ListedVote> votes = read.value().votes();
         Map<UUID, UUID> authorIds = authors.find(votes.stream().map(ListedVote::id).toList());
         Map<UUID, Summarized> found = new HashMap<>();

@@ -51,6 +51,7 @@ class ProofPool {
     /**
      * Reserves a slot; returns false if none is free. Release it with {@link #release}. Never
      * blocks.
+     *
      * @param answers the number of encrypted answers in the ballot, which measures its cost
      * @param isLastChance whether the vote ends too soon to send the ballot again
      */

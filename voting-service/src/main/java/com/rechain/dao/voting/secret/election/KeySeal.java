@@ -46,7 +46,8 @@ public class KeySeal {
         RANDOM.nextBytes(nonce);
         byte[] both = keys.serverKey().shiftLeft(KEY_BITS).or(keys.ofCredentials()).toByteArray();
         byte[] sealed =
-                apply(Cipher.ENCRYPT_MODE, encryptionKeys.getFirst(), proposalId, nonce, both).orElseThrow();
+                apply(Cipher.ENCRYPT_MODE, encryptionKeys.getFirst(), proposalId, nonce, both)
+                        .orElseThrow();
         return ByteBuffer.allocate(NONCE_BYTES + sealed.length).put(nonce).put(sealed).array();
     }
 
@@ -70,7 +71,8 @@ public class KeySeal {
                                         "The keys of the secret vote "
                                                 + proposalId
                                                 + " are stored under a secret that is not configured. Add the earlier one to DAO_SECRET_BALLOTS_SECRETS."));
-        return new ElectionKeys(both.shiftRight(KEY_BITS), both.mod(BigInteger.ONE.shiftLeft(KEY_BITS)));
+        return new ElectionKeys(
+                both.shiftRight(KEY_BITS), both.mod(BigInteger.ONE.shiftLeft(KEY_BITS)));
     }
 
     private static Optional<byte[]> apply(

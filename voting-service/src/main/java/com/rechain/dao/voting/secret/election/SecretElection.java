@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cryptographic state of a secret vote as it is stored, without its private keys.
+ *
  * @param election the public parameters, as JSON of the Belenios voting system
  * @param groupId the group of trustees; null if the server alone holds the key
  * @param openWithinDays how long after the end the totals can be decrypted

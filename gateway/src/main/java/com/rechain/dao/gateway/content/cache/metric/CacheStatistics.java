@@ -2,6 +2,7 @@ package com.rechain.dao.gateway.content.cache.metric;
 
 /**
  * The state of the gateway's response cache, for operators.
+ *
  * @param purges the number of invalidations since the start
  * @param receivesPurges whether the gateway is subscribed to the services' invalidations
  */

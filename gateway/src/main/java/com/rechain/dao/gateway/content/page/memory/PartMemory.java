@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Caches the service responses that pages are built from, and serves each only to the users that
  * its caching rules ({@link PartMark}) allow. Shared by all event loops; never blocks.
+ *
  * @param <T> the cached form of a response
  */
 public final class PartMemory<T> {

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.brand.Rgb;
 /**
  * The shades of the brand colour for one theme. The hue stays, and the lightness changes just
  * enough to keep all text readable.
+ *
  * @param primary for links, lines and highlights
  * @param strong the primary colour on hover
  * @param onPrimary for text on {@code primary} and {@code strong}
@@ -47,7 +48,10 @@ record BrandShades(Rgb primary, Rgb strong, Rgb onPrimary, Rgb soft) {
                                         && background.areas().stream().allMatch(one::isReadableOn));
         Oklch found = Oklch.of(primary);
         Rgb strong =
-                found.withLightness(found.lightness() + (lighter ? HOVER_LIGHTNESS_STEP : -HOVER_LIGHTNESS_STEP)).rgb();
+                found.withLightness(
+                                found.lightness()
+                                        + (lighter ? HOVER_LIGHTNESS_STEP : -HOVER_LIGHTNESS_STEP))
+                        .rgb();
         return new BrandShades(primary, strong, lighter ? Rgb.BLACK : Rgb.WHITE, softBackground);
     }
 }

@@ -2,6 +2,7 @@ package com.rechain.dao.gateway.content.site.brand;
 
 /**
  * An operator's imprint, privacy policy or terms of use.
+ *
  * @param page the path of its page without the slash, such as {@code imprint}
  * @param language such as {@code de}; empty if the file does not name one
  * @param markdown never blank

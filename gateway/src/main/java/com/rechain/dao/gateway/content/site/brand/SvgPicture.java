@@ -102,7 +102,8 @@ record SvgPicture(SVGDocument document, String source, double ratio) implements 
     }
 
     private boolean showsSomething(String name) {
-        BufferedImage sample = new BufferedImage(SAMPLE_PIXELS, SAMPLE_PIXELS, BufferedImage.TYPE_INT_ARGB);
+        BufferedImage sample =
+                new BufferedImage(SAMPLE_PIXELS, SAMPLE_PIXELS, BufferedImage.TYPE_INT_ARGB);
         Graphics2D target = sample.createGraphics();
         try {
             draw(target, new Rectangle2D.Double(0, 0, SAMPLE_PIXELS, SAMPLE_PIXELS));

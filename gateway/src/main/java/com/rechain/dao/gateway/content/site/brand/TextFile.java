@@ -36,10 +36,13 @@ final class TextFile {
                         .onUnmappableCharacter(CodingErrorAction.REPORT)
                         .decode(in, out, true);
         String text =
-                LINE_ENDS.matcher(BYTE_ORDER_MARKS.matcher(out.flip()).replaceFirst("")).replaceAll("\n");
+                LINE_ENDS
+                        .matcher(BYTE_ORDER_MARKS.matcher(out.flip()).replaceFirst(""))
+                        .replaceAll("\n");
         int firstInvalidIndex = result.isError() ? text.length() : text.indexOf('\0');
         if (firstInvalidIndex >= 0) {
-            long line = text.substring(0, firstInvalidIndex).chars().filter(c -> c == '\n').count() + 1;
+            long line =
+                    text.substring(0, firstInvalidIndex).chars().filter(c -> c == '\n').count() + 1;
             throw new UnusableFileException(
                     name,
                     "line %d is not text in %s. Save the file as plain text with the encoding UTF-8"

@@ -68,7 +68,8 @@ public final class HttpClients {
         long readIdleMillis = deadlines.silenceMillis(traffic);
         // The read timeout counts from the last response, so the keep-alive must end early enough
         // to leave a pooled connection the full response time.
-        long keepAliveSeconds = Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdleMillis - responseMillis) / 1_000);
+        long keepAliveSeconds =
+                Math.min(LONGEST_KEEP_ALIVE_SECONDS, (readIdleMillis - responseMillis) / 1_000);
         return options(traffic)
                 .setConnectTimeout((int) deadlines.connect().toMillis())
                 .setKeepAlive(true)

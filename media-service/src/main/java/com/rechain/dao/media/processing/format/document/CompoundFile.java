@@ -72,7 +72,8 @@ final class CompoundFile {
         }
         ByteBuffer table = chain(file.getInt(60));
         ByteBuffer small = chain(directory.getInt(116));
-        return join(small, MINI_SECTOR_BYTES, first, number -> table.getInt(number * Integer.BYTES));
+        return join(
+                small, MINI_SECTOR_BYTES, first, number -> table.getInt(number * Integer.BYTES));
     }
 
     private String name(int entry) {
@@ -113,14 +114,21 @@ final class CompoundFile {
 
     private static ByteBuffer join(ByteBuffer sectors, int size, int first, IntUnaryOperator next) {
         int count = 0;
-        for (int sectorNumber = first; sectorNumber >= 0; sectorNumber = next.applyAsInt(sectorNumber)) {
+        for (int sectorNumber = first;
+                sectorNumber >= 0;
+                sectorNumber = next.applyAsInt(sectorNumber)) {
             if (++count > sectors.limit() / size + 1) {
                 throw new BadFileException(Flaw.DAMAGED); // The chain is a loop.
             }
         }
         ByteBuffer joined = ByteBuffer.allocate(count * size).order(ByteOrder.LITTLE_ENDIAN);
-        for (int sectorNumber = first; sectorNumber >= 0; sectorNumber = next.applyAsInt(sectorNumber)) {
-            joined.put(sectors.slice(sectorNumber * size, Math.min(size, sectors.limit() - sectorNumber * size)));
+        for (int sectorNumber = first;
+                sectorNumber >= 0;
+                sectorNumber = next.applyAsInt(sectorNumber)) {
+            joined.put(
+                    sectors.slice(
+                            sectorNumber * size,
+                            Math.min(size, sectors.limit() - sectorNumber * size)));
         }
         return joined.flip();
     }

@@ -8,6 +8,7 @@ import java.util.UUID;
 /**
  * The recent changes of memberships, including at least those of the last {@link #COVERED}.
  * Processes poll them from user-service to invalidate their caches.
+ *
  * @param ageMillis how old the list was when user-service sent it
  */
 public record ChangedMembers(long ageMillis, List<Change> changes) {

@@ -30,7 +30,9 @@ public final class LocalTier<K, V> {
      * @param completeSince see {@link AnnouncementLease#completeSince}
      */
     public LocalTier(
-            CacheSpec<K, V> spec, TagInvalidationTimes invalidationTimes, LongSupplier completeSince) {
+            CacheSpec<K, V> spec,
+            TagInvalidationTimes invalidationTimes,
+            LongSupplier completeSince) {
         this.completeSince = completeSince;
         this.spec = spec;
         this.invalidationTimes = invalidationTimes;

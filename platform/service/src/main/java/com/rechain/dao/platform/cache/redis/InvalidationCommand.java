@@ -5,6 +5,7 @@ import java.util.Optional;
 
 /**
  * A cache invalidation with everything that Redis needs to apply and publish it.
+ *
  * @param stampKey the Redis key that stores the time of the tag's last invalidation
  * @param channel the channel to the other instances of this service
  * @param edgeChannel the channel to the gateways, if responses cached there carry this tag

@@ -7,6 +7,7 @@ package com.rechain.dao.platform.cache.redis;
 public record RedisKeys(String service) {
     /**
      * The Redis keys for one cache entry.
+     *
      * @param stamp holds the time when the entry's first tag was last invalidated
      * @param lease exists while an instance loads the entry
      */

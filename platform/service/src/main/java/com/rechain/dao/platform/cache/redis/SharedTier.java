@@ -53,7 +53,8 @@ public final class SharedTier<K, V> {
             K key, long required, LongFunction<CacheEntry<V>> source, CacheMeters meters) {
         List<String> tags = spec.tags().apply(key);
         String firstTag = tags.getFirst();
-        RedisKeys.Entry entryKeys = redisKeys.entry(firstTag, spec.name(), spec.keys().text().apply(key));
+        RedisKeys.Entry entryKeys =
+                redisKeys.entry(firstTag, spec.name(), spec.keys().text().apply(key));
         long minVersion = Math.max(required, stampOfAllBut(firstTag, tags));
         long waitUntil = System.nanoTime() + LONGEST_WAIT_NANOS;
         while (true) {

@@ -7,6 +7,7 @@ import java.util.List;
 
 /**
  * media-service's question which uploaded files a service still uses.
+ *
  * @param keys the hashes of the files' keys, at most 500
  */
 public record FileUseRequest(

@@ -8,6 +8,7 @@ import java.util.List;
 
 /**
  * The answer to a {@link FileUseRequest}: the uploaded files that are still in use.
+ *
  * @param used the hashes of the files' keys
  */
 @JsonIgnoreProperties(ignoreUnknown = true)

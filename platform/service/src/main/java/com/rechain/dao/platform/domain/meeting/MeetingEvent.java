@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The payload of every event about a meeting. Consumers ask proposal-service for the rest. All
  * events of a rehearsal (a trial meeting) have the type {@link #CHANGED}, and no step.
+ *
  * @param step {@code CORRECTED} (the notice changed) or {@code ADDENDUM} (a text was added to the
- * minutes) if members must be notified of that; otherwise null
+ *     minutes) if members must be notified of that; otherwise null
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record MeetingEvent(

@@ -58,7 +58,8 @@ public class MemberChanges implements AnnouncementListener {
         if (!announcements.announce(Audience.PLATFORM, lines).join() && revokes) {
             // Unconfirmed: wait until every instance's cache lease has expired.
             new CompletableFuture<Boolean>()
-                    .completeOnTimeout(true, leasesEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+                    .completeOnTimeout(
+                            true, leasesEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .join();
         }
     }

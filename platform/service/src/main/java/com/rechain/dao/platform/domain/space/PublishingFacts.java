@@ -43,6 +43,7 @@ public record PublishingFacts(
 
     /**
      * A change that user-service would refuse.
+     *
      * @param index its position among the changes of settings, counted from 0
      * @param why the reason, in words for the author
      */

@@ -56,6 +56,7 @@ public record SpaceSettings(long version, String sha256, Content settings) {
 
     /**
      * How long the actions of an accepted proposal wait, and who may veto them.
+     *
      * @param challengeSeconds the period for objections after the decision
      * @param minDelaySeconds the least further wait before the actions are carried out
      * @param graceSeconds how long after that they can still be carried out

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The mail address, language and time zone of a person.
+ *
  * @param address null if the account has no confirmed mail address
  * @param locale the language, such as {@code de} or {@code pt-BR}
  * @param timeZone the time zone, such as {@code Europe/Vienna}

@@ -152,10 +152,11 @@ public interface ElectorateApi {
 
     /**
      * The invitee behind an invitation in a vote's frozen voter list.
+     *
      * @param name shown only to admins, like the invited mail address
      * @param memberId the person's account, if it has joined
      * @param linkId the link that accepts the person's current invitation; null if no mail can be
-     * sent
+     *     sent
      * @param reader the recipient of mails with that link; never shown
      */
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -81,7 +81,8 @@ public final class RuleAmounts {
             boolean fits =
                     pointer.contains(ROOTS)
                             ? convertRoots(parent, fromDecimals, toDecimals)
-                            : convertAmount(parent, pointer.substring(last + 1), fromDecimals, toDecimals);
+                            : convertAmount(
+                                    parent, pointer.substring(last + 1), fromDecimals, toDecimals);
             if (!fits) {
                 return new Conversion.Unfit(pointer.substring(1).replace('/', '.'));
             }
@@ -98,9 +99,11 @@ public final class RuleAmounts {
         return value.isTextual() && ABOVE_ZERO.matcher(value.asText()).matches();
     }
 
-    private static boolean convertAmount(ObjectNode parent, String name, int fromDecimals, int toDecimals) {
+    private static boolean convertAmount(
+            ObjectNode parent, String name, int fromDecimals, int toDecimals) {
         Optional<BigInteger> weight =
-                WeightScale.convert(new BigInteger(parent.path(name).asText()), fromDecimals, toDecimals);
+                WeightScale.convert(
+                        new BigInteger(parent.path(name).asText()), fromDecimals, toDecimals);
         weight.ifPresent(converted -> parent.put(name, converted.toString()));
         return weight.isPresent();
     }
@@ -113,8 +116,10 @@ public final class RuleAmounts {
         if (!isAboveZero(roots.path("denominator"))) {
             return true;
         }
-        BigInteger top = new BigInteger(roots.path("numerator").asText()).multiply(root(toDecimals));
-        BigInteger bottom = new BigInteger(roots.path("denominator").asText()).multiply(root(fromDecimals));
+        BigInteger top =
+                new BigInteger(roots.path("numerator").asText()).multiply(root(toDecimals));
+        BigInteger bottom =
+                new BigInteger(roots.path("denominator").asText()).multiply(root(fromDecimals));
         BigInteger common = top.gcd(bottom);
         roots.put("numerator", top.divide(common).toString());
         roots.put("denominator", bottom.divide(common).toString());

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Converts stored voting weights (whole numbers) to the amounts that people see: with 2 decimals
  * and the unit "shares", the weight 1250 is 12.5 shares.
+ *
  * @param unit null if weights have no name
  */
 public record WeightScale(int decimals, @Nullable String unit) {

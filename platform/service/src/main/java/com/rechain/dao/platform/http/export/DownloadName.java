@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file name of a download, in two forms (RFC 6266). Browsers use the one with the title. {@code
  * curl -OJ} uses the one with the id, which the file's published checksum also names.
+ *
  * @param kind what the file holds, such as {@code ballots}
  * @param id ASCII letters, digits and hyphens
  * @param title any text that people wrote; null if it is not known

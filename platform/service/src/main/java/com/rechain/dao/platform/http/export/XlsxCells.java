@@ -24,7 +24,8 @@ final class XlsxCells {
 
     // Spreadsheets store a date as the number of days since this instant.
     private static final Instant DAY_ZERO = Instant.parse("1899-12-30T00:00:00Z");
-    private static final BigDecimal MILLIS_PER_DAY = BigDecimal.valueOf(Duration.ofDays(1).toMillis());
+    private static final BigDecimal MILLIS_PER_DAY =
+            BigDecimal.valueOf(Duration.ofDays(1).toMillis());
 
     private final StringBuilder xml = new StringBuilder();
 

@@ -68,7 +68,11 @@ public class QueryParameterFilter {
             Boolean takesMany = known.get(name);
             if (takesMany == null) {
                 if (!IGNORED.matcher(name).matches()) {
-                    errors.add(new FieldError(name, "known-parameter", unknownParameterMessage(known.keySet())));
+                    errors.add(
+                            new FieldError(
+                                    name,
+                                    "known-parameter",
+                                    unknownParameterMessage(known.keySet())));
                 }
             } else if (!MAY_BE_EMPTY.contains(name)
                     && given.getAll(name).stream().anyMatch(String::isBlank)) {

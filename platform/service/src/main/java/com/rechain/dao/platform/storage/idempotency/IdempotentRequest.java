@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request that its caller may safely repeat.
+ *
  * @param scopeId usually the id of the space or proposal; keys are unique per caller and scope
  * @param key the caller's {@code Idempotency-Key}, or null if the request has none
  * @param hash the SHA-256 of the operation and its body; the same key must always come with the
- * same hash
+ *     same hash
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified, and compared by MessageDigest
 public record IdempotentRequest(UUID scopeId, UUID callerId, @Nullable String key, byte[] hash) {

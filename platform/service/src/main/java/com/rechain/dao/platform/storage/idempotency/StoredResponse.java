@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The first response to a request with an idempotency key, stored to be replayed.
+ *
  * @param location the header {@code Location}, if the response had one
  * @param body the JSON, byte for byte, if the response had a body
  */

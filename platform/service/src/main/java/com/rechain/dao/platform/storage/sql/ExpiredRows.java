@@ -20,7 +20,8 @@ public class ExpiredRows {
     // A step ends at an instant, not after a number of rows, because a sharded schema counts rows
     // per shard.
     private static final String END_OF_STEP =
-            "SELECT %2$s FROM %1$s WHERE %2$s < ? ORDER BY %2$s LIMIT 1 OFFSET " + (ROWS_PER_STEP - 1);
+            "SELECT %2$s FROM %1$s WHERE %2$s < ? ORDER BY %2$s LIMIT 1 OFFSET "
+                    + (ROWS_PER_STEP - 1);
     // The hint makes each shard commit its own rows. Only Vitess reads it; for other databases it
     // is a comment.
     private static final String DELETE =

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
  * slot is never split between shards. This holds if Vitess shards a schema by {@code xxhash} of the
  * aggregate into 2, 4, 8 or 16 equal shards. All slots with the same remainder by the number of
  * shards are on the same shard, too. Tables store the slot in a column named {@code lane}.
+ *
  * <p>A slot is the first four bits of the hash in reversed order; Vitess's {@code reverse_bits} of
  * it leads back to the same shard. On a single primary, slots only spread the aggregates evenly.
  */

@@ -7,6 +7,7 @@ import java.util.UUID;
 
 /**
  * An action of a proposal that this instance has leased, to run it once.
+ *
  * @param title the proposal's title
  * @param position the action's number in the proposal, from 1
  * @param executionId the same for every attempt, so that receivers can detect a repeat

@@ -37,6 +37,7 @@ public record MeetingVoteEnded(UUID proposalId, End end) {
 
     /**
      * The vote has a result.
+     *
      * @param winners the winning choices; empty for a for/against vote
      * @param secondRound the content and rules of the runoff; null if none is needed
      */

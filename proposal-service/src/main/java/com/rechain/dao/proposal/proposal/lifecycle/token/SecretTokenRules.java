@@ -44,7 +44,8 @@ final class SecretTokenRules {
         }
         int maxDecimals = TokenRule.weightDecimalsFor(total, spaceDecimals);
         return IntStream.rangeClosed(
-                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), spaceDecimals), maxDecimals)
+                        TokenRule.weightDecimalsFor(total.multiply(HEADROOM), spaceDecimals),
+                        maxDecimals)
                 .filter(decimals -> decimals == spaceDecimals || canConvert(draft, decimals))
                 .mapToObj(decimals -> convert(rules, token, decimals))
                 .flatMap(Optional::stream)

@@ -81,8 +81,9 @@ public final class Nodes implements AutoCloseable {
      * Calls a JSON-RPC method and parses its result. It retries after a rate limit, so that a long
      * series of calls survives a per-second limit. It also retries once for a missing block,
      * because the nodes behind one URL can be at different heights.
+     *
      * @param reader throws {@link IllegalArgumentException} for a malformed result, so that the
-     * next node is tried
+     *     next node is tried
      * @throws NodeException if all nodes fail
      */
     public <T> T read(Function<JsonNode, T> reader, String method, Object... params) {

@@ -22,6 +22,7 @@ public final class ChoiceWords {
     /**
      * Returns the label of a single option, the hash of a secret ballot, or else the choice's
      * canonical JSON with labels in place of option numbers.
+     *
      * @param choice a valid choice, as it appears in a receipt
      */
     public static String of(JsonNode choice, List<String> options) {

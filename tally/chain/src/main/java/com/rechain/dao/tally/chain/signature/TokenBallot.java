@@ -41,6 +41,7 @@ public final class TokenBallot {
     /**
      * Returns a copy whose {@link #hashes()} also cover the choice written in percentages, if the
      * ballot splits its weight between options.
+     *
      * @param choice a valid choice, as it appears in a receipt
      */
     public TokenBallot withShares(SystemName system, JsonNode choice, List<String> options) {

@@ -52,7 +52,8 @@ public final class HolderScanner {
         this(nodes, contract, maxRangeBlocks, false);
     }
 
-    private HolderScanner(Nodes nodes, Address contract, long maxRangeBlocks, boolean expectsTruncation) {
+    private HolderScanner(
+            Nodes nodes, Address contract, long maxRangeBlocks, boolean expectsTruncation) {
         this.nodes = nodes;
         this.contract = contract;
         this.maxRangeBlocks = maxRangeBlocks;
@@ -64,6 +65,7 @@ public final class HolderScanner {
      * Creates a slower scanner, for a rescan after the balances did not add up to the supply. A
      * node that silently truncates responses always does so at the same length, so this scanner
      * splits the range whenever a response is as long as the longest so far.
+     *
      * @param attempt from 1 to 3; each attempt divides the maximum range by ten
      */
     public static HolderScanner again(Nodes nodes, Address contract, int attempt) {

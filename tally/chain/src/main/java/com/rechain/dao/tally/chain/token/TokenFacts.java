@@ -6,8 +6,9 @@ import java.util.stream.Collectors;
 
 /**
  * An ERC-20 token's metadata. Name and symbol are untrusted text, and can be empty.
+ *
  * @param delegates whether the token has a function {@code delegates(address)} that returns one
- * address
+ *     address
  */
 public record TokenFacts(
         String name, String symbol, int decimals, BigInteger totalSupply, boolean delegates) {

@@ -114,7 +114,10 @@ class NodesTest {
         URI wordy =
                 node(
                         "/",
-                        answering(200, "{\"result\":\"0x1\"}" + " ".repeat(NodeClient.MAX_RESPONSE_BYTES)));
+                        answering(
+                                200,
+                                "{\"result\":\"0x1\"}"
+                                        + " ".repeat(NodeClient.MAX_RESPONSE_BYTES)));
         try (Nodes nodes = new Nodes(1, List.of(wordy))) {
             assertThatThrownBy(() -> nodes.call("eth_blockNumber"))
                     .hasMessageContaining("too large");

@@ -17,7 +17,9 @@ final class EventReader {
     private final InputStream in;
     private @Nullable Event next;
 
-    /** @param data the data files since the previous event, by their hashes */
+    /**
+     * @param data the data files since the previous event, by their hashes
+     */
     record Event(
             String type, String hash, int height, String payloadHash, Map<String, String> data) {
         String payload() {

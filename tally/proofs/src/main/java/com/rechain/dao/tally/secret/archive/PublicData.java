@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The verified contents of a Belenios archive ({@code .bel}): every key, ballot, sum and decryption
  * in it was checked.
+ *
  * @param counted the ballots that count, by their hashes
  * @param tallyHash the hash of the event with the encrypted tally, which covers all before it
  * @param totals one for each ciphertext of a ballot; null before the result

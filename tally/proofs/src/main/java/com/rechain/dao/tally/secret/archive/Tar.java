@@ -48,7 +48,8 @@ final class Tar {
                 header.length() == BLOCK && header.substring(124, 135).matches("[0-7]{11}"),
                 "the public data are no tar file, or are cut off");
         long size = Long.parseLong(header, 124, 135, 8);
-        BrokenException.unless(size <= MAX_FILE_BYTES, "a file of the public data is larger than 64 MB");
+        BrokenException.unless(
+                size <= MAX_FILE_BYTES, "a file of the public data is larger than 64 MB");
         byte[] content = in.readNBytes((int) size);
         int padding = Math.floorMod(-size, BLOCK);
         BrokenException.unless(

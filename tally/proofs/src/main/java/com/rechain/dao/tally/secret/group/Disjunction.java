@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 
 /**
  * A zero-knowledge OR proof: at least one of its claims is true, but it hides which.
+ *
  * @param context the text that is hashed before the commitments
  */
 public record Disjunction(String context, List<Claim> claims) {
 
     /**
      * The claim that the ciphertexts in a range add up to {@code value}.
+     *
      * @param from the first index
      * @param to the index after the last
      */
@@ -33,6 +35,7 @@ public record Disjunction(String context, List<Claim> claims) {
     /**
      * Builds the proof. True and false claims take the same steps: a true claim's commitment does
      * not depend on its challenge, so that challenge can be chosen last.
+     *
      * @param key multiplies the election's public key by a scalar
      */
     public List<Proof> prove(List<Opening> openings, Function<BigInteger, Point> key) {

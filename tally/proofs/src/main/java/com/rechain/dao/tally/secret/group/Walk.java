@@ -9,6 +9,7 @@ import org.bouncycastle.math.ec.rfc7748.X25519Field;
  * Speeds up {@link DiscreteLog}: lists lookup keys of the points {@code start}, {@code start +
  * step}, {@code start + 2 step} and so on. A key is 64 bits of the coordinate y, which a point
  * shares with its negative.
+ *
  * <p>The curve's library needs a division for each y, which costs as much as 260 multiplications.
  * Here a batch of points shares one (Montgomery's trick). This is only for searching: the library
  * must confirm each hit.

@@ -71,7 +71,8 @@ public record Ceremony(int threshold, List<Certificate> certificates) {
         Point signer = certificates.get(index - 1).verification();
         List<Point> coefficients =
                 Messages.list(
-                        Messages.parse(SignedMessage.read(signed).requireSignedBy(signer)).path("coefexps"),
+                        Messages.parse(SignedMessage.read(signed).requireSignedBy(signer))
+                                .path("coefexps"),
                         threshold,
                         Messages::point);
         new SignedMessage(agreement(coefficients), Proof.read(signature)).requireSignedBy(signer);

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /**
  * A space's group of trustees, who hold a secret vote's key together with the server.
+ *
  * @param threshold how many of them are needed to decrypt
  * @param keys the public keys of their shares
  */

@@ -107,7 +107,9 @@ public record TrusteeSeed(String text) {
         return Messages.object()
                 .put(
                         "private_key",
-                        signAndEncrypt(Point.of(decryptionKey()), kept.put("decryption_key", share.toString())))
+                        signAndEncrypt(
+                                Point.of(decryptionKey()),
+                                kept.put("decryption_key", share.toString())))
                 .set("public_key", key);
     }
 
@@ -118,7 +120,8 @@ public record TrusteeSeed(String text) {
 
     /** The key that the log had during the ceremony; empty for a share that was made without it. */
     public Optional<Fingerprint> logKey(String privateKey) {
-        return Fingerprint.parse(decryptAndVerify(Point.of(signingKey()), privateKey).path("log_key").asText());
+        return Fingerprint.parse(
+                decryptAndVerify(Point.of(signingKey()), privateKey).path("log_key").asText());
     }
 
     /** Whether one of the certificates of a group is that of this seed. */
@@ -175,7 +178,8 @@ public record TrusteeSeed(String text) {
                         HexFormat.of().parseHex(Messages.text(json.path("data"))));
         JsonNode sent =
                 Messages.parse(
-                        SignedMessage.read(Messages.parse(new String(plain, UTF_8))).requireSignedBy(sender));
+                        SignedMessage.read(Messages.parse(new String(plain, UTF_8)))
+                                .requireSignedBy(sender));
         BrokenException.unless(
                 sent.path("recipient").asText().equals(Point.of(decryptionKey()).toString()),
                 "a message is for another trustee");

@@ -57,6 +57,7 @@ public final class BallotsCheck {
 
     /**
      * Checks all ballots. It reads them twice, because delegated weight depends on who has voted.
+     *
      * @param sought the hashes of the user's receipts, for later calls of {@link #counts}
      */
     public void run(Archive archive, List<String> sought) {

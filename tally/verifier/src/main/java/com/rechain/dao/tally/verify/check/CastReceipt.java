@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A ballot's receipt, and the proxy holder who cast the ballot, if any.
+ *
  * @param fields the receipt without the proxy holder
  * @param holderId null for a voter's own ballot
  */

@@ -67,6 +67,7 @@ public final class CheckpointCheck {
 
     /**
      * Checks the checkpoint's signatures.
+     *
      * @param trusted log keys that the user supplied; if empty, the archive's keys are used
      * @param witnesses each of them must have cosigned
      */

@@ -51,7 +51,9 @@ public final class ElectorateCheck {
     /** The delegated weight that an entry claims, and the flows that were read for it. */
     private record Delegate(BigInteger received, String sourcesRoot, MerkleTree sources) {}
 
-    /** @param via the owner and all earlier delegates; if one votes, the target loses the weight */
+    /**
+     * @param via the owner and all earlier delegates; if one votes, the target loses the weight
+     */
     private record DelegatedWeight(List<UUID> via, UUID target, BigInteger amount) {}
 
     private ElectorateCheck(Rules rules, RecordCheck records, Findings findings) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The parsed fields of a ballot's receipt.
+ *
  * @param signature null unless a wallet has signed the ballot
  * @param hash the ballot hash that the receipt states
  * @param isPlain whether it has no unknown fields, and its hashes and nonce are hexadecimal

@@ -31,6 +31,7 @@ public final class RecordCheck {
 
     /**
      * A record that is in the log.
+     *
      * @param number its index among the vote's log entries
      */
     public record Logged(int number, JsonNode fields) {}

@@ -13,6 +13,7 @@ import java.util.UUID;
 
 /**
  * A vote as the platform shows it. The checks compare this with the log.
+ *
  * @param outcome the outcome that lists show
  * @param frame the vote's ids, options, rules and times
  * @param document the certified result, byte for byte

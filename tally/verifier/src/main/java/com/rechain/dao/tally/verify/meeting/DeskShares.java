@@ -56,7 +56,8 @@ final class DeskShares {
                         vote.start(),
                         JournalLine.Kind.PROXY,
                         JournalLine.Kind.PROXY_ENDED);
-        lastCheckInOrOut = last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
+        lastCheckInOrOut =
+                last(known.journal(), vote.end(), JournalLine.Kind.IN, JournalLine.Kind.OUT);
     }
 
     /** Adds the desk's rows to the statement, and returns all members that they cover. */
@@ -140,7 +141,9 @@ final class DeskShares {
 
     private Set<UUID> carriedOver() {
         return members.where(id ->
-                !vote.hasOwnBallot(id) && holderByGiver.containsKey(id) && !lastProxyLine.containsKey(id));
+                !vote.hasOwnBallot(id)
+                        && holderByGiver.containsKey(id)
+                        && !lastProxyLine.containsKey(id));
     }
 
     /**

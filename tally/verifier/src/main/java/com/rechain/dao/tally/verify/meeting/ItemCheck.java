@@ -118,7 +118,8 @@ final class ItemCheck {
         }
         if (firstRound == null && itemInNotice.hasNonNull("textHash")) {
             findings.note(
-                    "This item of the notice was not decided: %s", itemInNotice.path("title").asText());
+                    "This item of the notice was not decided: %s",
+                    itemInNotice.path("title").asText());
             findings.caveat("An item of the notice was not decided.");
         }
     }
@@ -130,7 +131,8 @@ final class ItemCheck {
                 isAmended
                         || itemInNotice.isMissingNode()
                         || (itemInNotice.path("title").asText().equals(vote.title())
-                                && Fields.texts(itemInNotice, "choices").equals(vote.frame().choices())),
+                                && Fields.texts(itemInNotice, "choices")
+                                        .equals(vote.frame().choices())),
                 "The title or the options are not those that the notice shows.");
         findings.require(
                 rulesHash == null || rulesHash.equals(rules.hash()),

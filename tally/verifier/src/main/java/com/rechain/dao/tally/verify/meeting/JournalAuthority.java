@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 /**
  * Checks that each line of a meeting's attendance log ("journal") was entered by an authorised
  * person, or results from the notice or a postponement.
+ *
  * @param notices the meeting's notice, followed by its corrections
  */
 record JournalAuthority(

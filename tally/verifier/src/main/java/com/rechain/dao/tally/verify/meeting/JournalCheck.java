@@ -38,7 +38,9 @@ final class JournalCheck {
     private final Statements statements;
     private final Findings findings;
 
-    /** @param notices the meeting's notice, followed by its corrections */
+    /**
+     * @param notices the meeting's notice, followed by its corrections
+     */
     JournalCheck(
             Archive archive, List<JsonNode> notices, Statements statements, Findings findings) {
         List<JournalFile.Entry> entries = new ArrayList<>();

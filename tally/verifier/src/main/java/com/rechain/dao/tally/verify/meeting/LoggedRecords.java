@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * The public log's records of a meeting or of a canceled vote, in log order.
+ *
  * @param positions each record's position in the whole log
  */
 record LoggedRecords(List<JsonNode> all, List<Long> positions) {

@@ -224,7 +224,8 @@ public final class MeetingCheck {
             findings.require(
                     archive.read(
                             ArchiveFile.PAGE,
-                            ArchivePage.ofMeeting(Fields.text(notice, "title"), decidedTitles)::equals),
+                            ArchivePage.ofMeeting(Fields.text(notice, "title"), decidedTitles)
+                                    ::equals),
                     "%s does not show this meeting as it is.",
                     ArchiveFile.PAGE.path());
         }

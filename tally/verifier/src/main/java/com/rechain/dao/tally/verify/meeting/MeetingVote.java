@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /**
  * A vote held in a meeting. Checks its exclusions, proxies and attendance, using only the vote's
  * own archive.
+ *
  * @param own each voter's own weight
  * @param invitees the voters who were invited but not yet members at the start
  * @param flows the weight delegated to proxy holders

@@ -23,7 +23,8 @@ final class Notices {
                         && !Fields.instant(correction, "at").isBefore(Fields.instant(before, "at"))
                         && (!isPostal
                                 || (keepsAgenda
-                                        && haveEqualFields(before, correction, "startsAt", "endsAt"))),
+                                        && haveEqualFields(
+                                                before, correction, "startsAt", "endsAt"))),
                 "A correction is older than its notice, or changes what a notice fixes for good.");
         findings.note(
                 "The notice was corrected by %s. Reason: %s",

@@ -81,7 +81,8 @@ public final class OfficerShares {
             findings.caveat("Part of the count rests on the tellers' word.");
         }
         if (!members.weigh(removedFromSheet).isNone()) {
-            statement.addMembers("Removed from the tellers' sheet", members.weigh(removedFromSheet));
+            statement.addMembers(
+                    "Removed from the tellers' sheet", members.weigh(removedFromSheet));
             findings.caveat("Rows were removed from a sheet, so paper ballots were not counted.");
         }
     }
@@ -111,7 +112,9 @@ public final class OfficerShares {
         if (vote.shown().rules().allowsPaper()
                 && vote.ids(Kind.PAPER, "voters").isEmpty()
                 && vote.ids(Kind.PAPER, "setAside").isEmpty()
-                && (!removedFromSheet.isEmpty() || !statement.haveAllVoted() || ranToScheduledEnd())) {
+                && (!removedFromSheet.isEmpty()
+                        || !statement.haveAllVoted()
+                        || ranToScheduledEnd())) {
             statement.add(Remark.WAIVED);
         }
         if (vote.shown().rules().allowsPaper()
@@ -139,7 +142,10 @@ public final class OfficerShares {
                 BigInteger.TEN
                         .pow(vote.records().weightDecimals())
                         .multiply(BigInteger.valueOf(count));
-        Share excluded = new Share(vote.shown().rules().oneMemberOneVote() ? weightAtOneVoteEach : logged, count);
+        Share excluded =
+                new Share(
+                        vote.shown().rules().oneMemberOneVote() ? weightAtOneVoteEach : logged,
+                        count);
         if (excluded.isNone()
                 && vote.records().field(Kind.ELECTORATE, "excludedWeight").isMissingNode()) {
             statement.add(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A meeting's officers (chair, secretary, tellers) from one step onwards. Later officers are
  * included, because the log does not show whether they were appointed before or after an action
  * within a vote.
+ *
  * @param named the log records that name officers, beginning with the current one
  */
 record Officers(List<JsonNode> named) {

@@ -24,12 +24,13 @@ final class OrderCheck {
 
     /**
      * A vote's positions in the public log, and its times.
+     *
      * @param published the position of its first entry
      * @param frozen the position of its electorate
      * @param ended the position of its result or cancellation
      * @param heldAt when it was held, if it was on paper and entered afterwards
      * @param isCurrent false if an older version logged it, which did not keep the order across
-     * shards
+     *     shards
      */
     record Span(
             long published,

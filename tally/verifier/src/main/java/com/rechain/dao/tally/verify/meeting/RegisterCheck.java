@@ -90,8 +90,9 @@ final class RegisterCheck {
 
         /**
          * Stores this vote's amounts, and returns whether a known one has changed.
+         *
          * @param isSameRegister whether the member list's hash is unchanged, so that new voters can
-         * only be invitees who have accepted
+         *     only be invitees who have accepted
          */
         boolean update(MeetingVote vote, UnaryOperator<BigInteger> amount, boolean isSameRegister) {
             Map<UUID, BigInteger> before = Map.copyOf(amounts);

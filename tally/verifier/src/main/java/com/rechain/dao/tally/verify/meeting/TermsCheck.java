@@ -55,7 +55,10 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
             statements.add(vote.shown().id(), Remark.EARLY);
         }
         boolean isPostal = JournalCheck.isPostal(notice);
-        Instant due = isPostal ? Fields.instant(notice, "endsAt") : vote.start().plus(DEFAULT_VOTE_DURATION);
+        Instant due =
+                isPostal
+                        ? Fields.instant(notice, "endsAt")
+                        : vote.start().plus(DEFAULT_VOTE_DURATION);
         if (vote.heldAt().isEmpty() && vote.end().isAfter(due)) {
             statements.add(vote.shown().id(), Remark.EXTENDED);
         }
@@ -69,7 +72,8 @@ record TermsCheck(JsonNode notice, Statements statements, Findings findings) {
             statements.add(vote.shown().id(), Remark.LATE);
         }
         // Ignores the scheduled end, because the operator controls that too.
-        if (vote.heldAt().isEmpty() && vote.end().isBefore(vote.start().plus(DEFAULT_VOTE_DURATION))) {
+        if (vote.heldAt().isEmpty()
+                && vote.end().isBefore(vote.start().plus(DEFAULT_VOTE_DURATION))) {
             statements
                     .of(vote.shown().id())
                     .filter(statement -> !statement.haveAllVoted())

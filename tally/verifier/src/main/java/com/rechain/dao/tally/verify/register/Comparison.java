@@ -38,7 +38,9 @@ final class Comparison {
      */
     record Difference(@Nullable Person listed, @Nullable Voter voter) {}
 
-    /** @param names the platform's names and e-mail addresses, by id */
+    /**
+     * @param names the platform's names and e-mail addresses, by id
+     */
     static List<Difference> of(List<Person> register, Roll roll, Map<String, Person> names) {
         return new Comparison(register, roll, names).run();
     }

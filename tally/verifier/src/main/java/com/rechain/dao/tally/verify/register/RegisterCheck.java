@@ -31,6 +31,7 @@ public final class RegisterCheck {
 
     /**
      * Reads the lists immediately, so that a mistake in them shows before a long check.
+     *
      * @param nameFile a list with ids and names
      * @param voterFile the file to write
      */

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * A vote's voter roll: who could vote, and who did. Read from a verified archive.
+ *
  * @param countsHeads whether every member has one vote, regardless of weight
  */
 record Roll(UUID voteId, String title, Instant endsAt, boolean countsHeads, List<Voter> voters) {

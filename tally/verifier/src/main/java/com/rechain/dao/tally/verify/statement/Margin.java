@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How close a vote was. If less than the margin is cast differently, added or removed, the outcome
  * stays the same.
+ *
  * @param isKnown false for systems in which a ballot does not simply add its weight to totals
  * @param weight the margin in weight; null if only the number of voters matters
  * @param members the margin in voters; null if no threshold counts voters
@@ -88,7 +89,9 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
         if (result.has("sealed")
                 || rules.provisions().survey()
-                || (noneOfTheOthers != null && (noneOfTheOthers.quorum() != null || !noneOfTheOthers.majorities().isEmpty()))) {
+                || (noneOfTheOthers != null
+                        && (noneOfTheOthers.quorum() != null
+                                || !noneOfTheOthers.majorities().isEmpty()))) {
             return Optional.empty();
         }
         return switch (rules.system()) {
@@ -112,7 +115,8 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         return distances;
     }
 
-    private static List<BigInteger> ofOptions(JsonNode result, @Nullable DefaultOption noneOfTheOthers) {
+    private static List<BigInteger> ofOptions(
+            JsonNode result, @Nullable DefaultOption noneOfTheOthers) {
         Map<Integer, BigInteger> scores = new HashMap<>();
         result.path("scores")
                 .forEach(
@@ -136,7 +140,12 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         }
         distances.addAll(gaps(scores, winners));
         distances.addAll(gaps(scores, standing));
-        distances.addAll(gaps(scores, noneOfTheOthers == null ? Set.of() : Set.of(noneOfTheOthers.among(options))));
+        distances.addAll(
+                gaps(
+                        scores,
+                        noneOfTheOthers == null
+                                ? Set.of()
+                                : Set.of(noneOfTheOthers.among(options))));
         return distances;
     }
 
@@ -171,7 +180,10 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
     }
 
     private static Stream<JsonNode> bars(JsonNode result, String... names) {
-        return Stream.of(names).filter(result::has).map(result::get).filter(Margin::isRealThreshold);
+        return Stream.of(names)
+                .filter(result::has)
+                .map(result::get)
+                .filter(Margin::isRealThreshold);
     }
 
     private static Set<Integer> numbers(JsonNode array) {

@@ -9,8 +9,9 @@ public interface ProvedAddresses {
      * Call this after the email confirmation has committed, because it locks spaces' member lists,
      * which must be locked before accounts. An address that was confirmed before it was invited
      * gets no membership.
+     *
      * @return the user's account id from now on. It changes if the account was merged into a
-     * member's
+     *     member's
      */
     UUID takeOverMemberships(UUID accountId);
 }

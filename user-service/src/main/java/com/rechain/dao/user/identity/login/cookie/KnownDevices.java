@@ -64,6 +64,7 @@ public class KnownDevices {
 
     /**
      * Records a sign-in whose method has its own cookie path, and so its own marks.
+     *
      * @param path the path of the sign-in, to which the browser sends the cookie
      */
     public NewCookie recordSignIn(

@@ -91,7 +91,8 @@ public class PasswordChangeService {
         };
     }
 
-    private PasswordChangeOutcome change(Caller caller, PasswordHash currentHash, PasswordHash newHash) {
+    private PasswordChangeOutcome change(
+            Caller caller, PasswordHash currentHash, PasswordHash newHash) {
         boolean changed =
                 QuarkusTransaction.requiringNew().call(() -> replace(caller, currentHash, newHash));
         if (!changed) {

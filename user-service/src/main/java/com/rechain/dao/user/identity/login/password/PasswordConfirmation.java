@@ -61,8 +61,9 @@ public class PasswordConfirmation {
     /**
      * Checks the password of the caller's {@code account}. Wallet accounts are {@linkplain
      * WalletAccounts#refuseWalletCaller refused}.
+     *
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
-     * does not count
+     *     does not count
      */
     public PasswordVerdict check(
             Caller caller, AccountView account, String password, Client client) {

@@ -181,7 +181,8 @@ public class LoginThrottle {
         String account = hash(email.mailbox());
         String clientHash = hash(Networks.of(client.address()));
         return new Limits(
-                new AttemptLimit("pair:" + account + ":" + clientHash, config.perAccountAndClient()),
+                new AttemptLimit(
+                        "pair:" + account + ":" + clientHash, config.perAccountAndClient()),
                 new AttemptLimit("account:" + account, config.perAccount()),
                 new AttemptLimit("client:" + clientHash, config.perClient()));
     }

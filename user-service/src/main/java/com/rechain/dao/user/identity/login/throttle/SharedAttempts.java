@@ -24,6 +24,7 @@ import org.jboss.logging.Logger;
  * Counts attempts for the rate limits in Redis, shared by all instances. Each attempt has a random
  * number, and Redis keeps a set of these numbers per key. So a rollback is idempotent, even if the
  * request is repeated or the response to the count was lost.
+ *
  * <p>After a failure, Redis is skipped for one second, so an outage costs one timeout per second
  * and not one per sign-in. Unconfirmed deletes are retried later: otherwise a successful sign-in
  * would still count as a failure.

@@ -107,7 +107,8 @@ public class IdentityProvider {
             JwtClaims claims = verifyIdToken(provider, tokens.get(), attempt, budget);
             Map<String, Object> mergedClaims = userInfo(metadata, tokens.get(), claims, budget);
             mergedClaims.putAll(claims.getClaimsMap());
-            return new Proved(ProviderClaims.of(provider.issuer(), claims.getSubject(), mergedClaims));
+            return new Proved(
+                    ProviderClaims.of(provider.issuer(), claims.getSubject(), mergedClaims));
         } catch (InvalidJwtException e) {
             return new Refused("the ID token is not valid: " + e.getErrorDetails());
         } catch (JoseException | MalformedClaimException _) {
@@ -143,6 +144,8 @@ public class IdentityProvider {
                         ? JSON.readValue(reply.body(), new TypeReference<>() {})
                         : Map.of();
         // Claims about another person must not be mixed in (section 5.3.2).
-        return claims.getSubject().equals(userInfoClaims.get("sub")) ? new HashMap<>(userInfoClaims) : new HashMap<>();
+        return claims.getSubject().equals(userInfoClaims.get("sub"))
+                ? new HashMap<>(userInfoClaims)
+                : new HashMap<>();
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The OpenID Connect provider's claims about a user. Claims that cannot be used are left out.
+ *
  * @param issuer the provider
  * @param subject the person's id at the provider. It never changes, unlike everything else
  * @param username the name that the person signs in with at the provider

@@ -8,6 +8,7 @@ import java.util.Base64;
 /**
  * The values that bind the OpenID Connect provider's response to the browser that started the
  * sign-in.
+ *
  * @param ticket the random secret that the browser keeps in a cookie
  * @param state comes back with the authorization code
  * @param nonce comes back in the ID token

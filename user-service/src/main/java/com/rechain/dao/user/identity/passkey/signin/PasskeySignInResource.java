@@ -56,7 +56,9 @@ public class PasskeySignInResource {
     @APIResponseSchema(RequestOptions.class)
     @Problems("passkeys-unavailable")
     public Response options() {
-        return service.options().map(NoStoreResponses::ok).orElseGet(RelyingParty::unavailableResponse);
+        return service.options()
+                .map(NoStoreResponses::ok)
+                .orElseGet(RelyingParty::unavailableResponse);
     }
 
     @POST

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A stored passkey.
+ *
  * @param credential the attested credential data of WebAuthn: authenticator model, id and public
- * key
+ *     key
  * @param transports how browsers reach the authenticator, such as {@code usb}
  * @param signCount the authenticator's counter at the last use; 0 if it does not count
  * @param backupEligible whether the passkey can be synced to other devices

@@ -4,6 +4,7 @@ import java.util.UUID;
 
 /**
  * A passkey whose signature of a challenge was verified, so its user can sign in.
+ *
  * @param signCount the authenticator's new counter
  * @param backedUp whether the passkey is now synced to other devices
  */

@@ -107,7 +107,10 @@ public class OneTimeTokens {
     private byte[] proof(String purpose, byte[] signed) {
         byte[] purposeBytes = purpose.getBytes(StandardCharsets.UTF_8);
         byte[] message =
-                ByteBuffer.allocate(signed.length + purposeBytes.length).put(signed).put(purposeBytes).array();
+                ByteBuffer.allocate(signed.length + purposeBytes.length)
+                        .put(signed)
+                        .put(purposeBytes)
+                        .array();
         return Arrays.copyOf(hmac.of(message), LENGTH - SIGNED_LENGTH);
     }
 }

@@ -136,7 +136,8 @@ public class AuthenticatorApps {
         return findRecent(accountId, true)
                 .filter(app ->
                         secret(accountId, app)
-                                .filter(secret -> TotpCodes.isCodeOfStep(secret, app.lastStep(), code))
+                                .filter(secret ->
+                                        TotpCodes.isCodeOfStep(secret, app.lastStep(), code))
                                 .isPresent())
                 .<ConfirmAppOutcome>map(_ -> new Confirmed(List.of()))
                 .orElseGet(NothingToConfirm::new);

@@ -4,6 +4,7 @@ import java.time.Instant;
 
 /**
  * A stored authenticator app.
+ *
  * @param secret the encrypted TOTP secret
  * @param lastStep the 30-second time step of the last accepted code
  * @param failures the number of codes tried since the last completed sign-in

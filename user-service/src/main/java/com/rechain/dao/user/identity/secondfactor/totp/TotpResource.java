@@ -56,7 +56,9 @@ public class TotpResource {
     public Response begin() {
         Caller me = caller.require();
         return recentSignIn.mayChangeSignInMethods(me)
-                ? apps.begin(me).map(NoStoreResponses::ok).orElseGet(RecentSignIn::signInRequiredResponse)
+                ? apps.begin(me)
+                        .map(NoStoreResponses::ok)
+                        .orElseGet(RecentSignIn::signInRequiredResponse)
                 : RecentSignIn.signInRequiredResponse();
     }
 

@@ -165,7 +165,10 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** Reads the replica if the primary is down. No session can end then, so none is missing. */
     private List<UUID> find(Instant from) {
         SqlFunction<Connection, List<UUID>> query =
-                c -> Sql.of(SELECT_ENDED).with(from, from, from).list(c, row -> Columns.id(row, "id"));
+                c ->
+                        Sql.of(SELECT_ENDED)
+                                .with(from, from, from)
+                                .list(c, row -> Columns.id(row, "id"));
         try {
             return primary.call(query);
         } catch (IllegalStateException e) {

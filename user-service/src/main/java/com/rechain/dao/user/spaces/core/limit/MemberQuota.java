@@ -26,6 +26,7 @@ final class MemberQuota {
 
     /**
      * The free member slots that this process may use without counting.
+     *
      * @param most the member limit that the share was computed from
      * @param places the slots that are left
      */

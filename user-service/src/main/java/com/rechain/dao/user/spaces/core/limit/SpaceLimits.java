@@ -72,6 +72,7 @@ public class SpaceLimits {
     /**
      * Requires that the space is open and can have one more member. The caller must hold the roster
      * lock, which serializes changes to the space's members.
+     *
      * @throws ProblemException {@code space-closed} or {@code space-limit-reached}
      */
     @Transactional(TxType.MANDATORY)
@@ -149,8 +150,11 @@ public class SpaceLimits {
         return new SpaceTerms(
                 row.getString("closed_reason"),
                 new Limits(
-                        overrideOrDefault(Columns.integerOrNull(row, "members"), defaults.members()),
-                        overrideOrDefault(Columns.integerOrNull(row, "open_proposals"), defaults.openProposals()),
+                        overrideOrDefault(
+                                Columns.integerOrNull(row, "members"), defaults.members()),
+                        overrideOrDefault(
+                                Columns.integerOrNull(row, "open_proposals"),
+                                defaults.openProposals()),
                         overrideOrDefault(
                                 Columns.integerOrNull(row, "invitations_per_day"),
                                 defaults.invitationsPerDay())));

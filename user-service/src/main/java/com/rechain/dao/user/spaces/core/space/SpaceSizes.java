@@ -96,7 +96,8 @@ public class SpaceSizes {
                         .first(connection, row -> row.getInt(1))
                         .orElseThrow();
         Duration interval = Duration.between(size.createdAt(), now).dividedBy(10);
-        Instant recountAt = now.plus(interval.compareTo(MAX_INTERVAL) < 0 ? interval : MAX_INTERVAL);
+        Instant recountAt =
+                now.plus(interval.compareTo(MAX_INTERVAL) < 0 ? interval : MAX_INTERVAL);
         return Sql.of(STORE)
                 .with(id, size.members(), joined, recountAt)
                 .with(size.members(), joined, recountAt)

@@ -25,6 +25,7 @@ import java.util.UUID;
 /**
  * The append-only history of members' weights. It also provides the roster lock: every change to
  * the members of a space holds it until the commit, so those changes run one at a time.
+ *
  * <p>Before a vote reads the weights at an instant, the ledger is settled through that instant:
  * every later change takes effect after it. So the weights at a settled instant never change, even
  * if the clocks of instances differ.

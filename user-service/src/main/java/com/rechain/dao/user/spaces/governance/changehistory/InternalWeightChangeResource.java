@@ -53,7 +53,8 @@ public class InternalWeightChangeResource {
                         continues ? cursor : Cursor.encode(until, Ids.BEFORE_ALL));
         List<ChangeView> within =
                 page.items().stream().takeWhile(one -> !one.changedAt().isBefore(from)).toList();
-        return Response.ok(new Page<>(within, within.size() == PAGE_SIZE ? page.nextCursor() : null))
+        return Response.ok(
+                        new Page<>(within, within.size() == PAGE_SIZE ? page.nextCursor() : null))
                 .build();
     }
 }

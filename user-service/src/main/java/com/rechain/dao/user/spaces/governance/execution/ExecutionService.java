@@ -105,7 +105,9 @@ public class ExecutionService {
         int to = primary.call(c -> WeightScaleRows.current(c, spaceId)).decimals();
         return switch (RuleAmounts.inSettings(changes).convert(from, to)) {
             case RuleAmounts.Conversion.Converted(JsonNode converted) ->
-                    outcome(settings.applyProposal(spaceId, request.proposalId(), (ObjectNode) converted));
+                    outcome(
+                            settings.applyProposal(
+                                    spaceId, request.proposalId(), (ObjectNode) converted));
             case RuleAmounts.Conversion.Unfit(String field) ->
                     refused(
                             UserProblem.WEIGHTS_DO_NOT_FIT.with(

@@ -62,7 +62,8 @@ final class ListMatches {
                             mailbox.isEmpty()
                                     ? Optional.empty()
                                     : holder(lines, own, sharers.getOrDefault(mailbox, List.of()));
-                    holder.ifPresent(line -> own.forEach(person -> lineByPerson.put(person.id(), line)));
+                    holder.ifPresent(
+                            line -> own.forEach(person -> lineByPerson.put(person.id(), line)));
                     lines.stream()
                             .filter(line -> !holder.equals(Optional.of(line)))
                             .forEach(unknown::add);

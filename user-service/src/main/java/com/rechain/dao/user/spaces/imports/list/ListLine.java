@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One person in an uploaded member list, with parsed cells. Null stands for an empty cell.
+ *
  * @param place where it was read, such as {@code line 17}
  * @param named the cell that identifies the person: an email address, a handle or an id
  * @param amount the weight as people read it, such as 12.5

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options sent with an uploaded member list, including answers to {@link Question}s.
+ *
  * @param skipInvalid whether the valid rows are used although others are not valid
  * @param guess whether the best guess answers the open questions
  * @param addressless whether a row with a name needs no email address of its own

@@ -48,7 +48,8 @@ public final class ListReader {
                 options.addressless()
                         ? Layouts.withColumnOfAddresses(plain, options.guess(), choosesName)
                         : plain;
-        Table withOwners = options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
+        Table withOwners =
+                options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
         RegisterLookup lookup = RegisterLookup.of(withOwners, file.register());
         table = lookup.table();
         unmatched = lookup.unmatched();

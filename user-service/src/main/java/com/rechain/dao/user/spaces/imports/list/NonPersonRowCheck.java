@@ -85,7 +85,9 @@ final class NonPersonRowCheck {
             }
             if (isTotal(row)) {
                 selection.leaveOut(row, "total");
-            } else if (header == null && row.index() <= personRows.getFirst().index() && isTitle(row)) {
+            } else if (header == null
+                    && row.index() <= personRows.getFirst().index()
+                    && isTitle(row)) {
                 selection.leaveOut(row, "title");
             } else if (!reader.namesPerson(row) && isNote(row, afterGap)) {
                 selection.leaveOut(row, "note");
@@ -203,7 +205,8 @@ final class NonPersonRowCheck {
         Row top = body.getFirst();
         String name = reader.name(row);
         boolean isBetween =
-                row.index() > personRows.getFirst().index() && row.index() < personRows.getLast().index();
+                row.index() > personRows.getFirst().index()
+                        && row.index() < personRows.getLast().index();
         boolean isAkin = !Collections.disjoint(Cells.words(reader.name(top)), Cells.words(name));
         return !hasTypicalName(row)
                 || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
@@ -264,7 +267,8 @@ final class NonPersonRowCheck {
         }
         // Notes include a row of units, pre-numbered blank rows and rows whose formulas give 0.
         boolean isUnits = row.number() < personRows.getFirst().number() && hasOnlyUnits(row);
-        boolean isRemark = row.number() > personRows.getLast().number() && REMARK.matcher(text).find();
+        boolean isRemark =
+                row.number() > personRows.getLast().number() && REMARK.matcher(text).find();
         boolean isName = reader.isAddressless(row) && PersonCell.isName(text);
         return (row.cell(personColumn).isEmpty() && (isUnits || hasOnlyNumbers(row)))
                 || (row.count() == 1 && !isName && (afterGap || isRemark));

@@ -87,7 +87,8 @@ public final class RepeatedPeople {
 
     private static boolean isSame(PeopleList list, ListLine line, ListLine other) {
         int difference = list.readsAddressless() ? difference(list, line, other) : 0;
-        return difference == 0 || !list.askIfOtherPerson(line, other.row().summary(), difference > 1);
+        return difference == 0
+                || !list.askIfOtherPerson(line, other.row().summary(), difference > 1);
     }
 
     /** Returns 0 for the same person, 1 if they may differ, and 2 if they probably differ. */

@@ -57,7 +57,10 @@ class Register {
         Sql select =
                 Sql.of(MEMBERS)
                         .with(spaceId)
-                        .add(" AND m.account_id > ? ORDER BY m.account_id LIMIT ?", after, PAGE_SIZE);
+                        .add(
+                                " AND m.account_id > ? ORDER BY m.account_id LIMIT ?",
+                                after,
+                                PAGE_SIZE);
         List<Entry> items = new ArrayList<>(read(select));
         UUID next = items.size() == PAGE_SIZE ? items.getLast().id() : null;
         if (next == null) {

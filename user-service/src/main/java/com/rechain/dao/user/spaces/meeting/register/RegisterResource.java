@@ -105,7 +105,8 @@ public class RegisterResource {
                                 .map(one ->
                                         one.with(
                                                 issued.get(one.id()),
-                                                detailsByPerson.getOrDefault(one.id(), MemberDetails.NONE),
+                                                detailsByPerson.getOrDefault(
+                                                        one.id(), MemberDetails.NONE),
                                                 printsLetters))
                                 .toList(),
                         part.next() == null ? null : Cursor.encode(part.next()),

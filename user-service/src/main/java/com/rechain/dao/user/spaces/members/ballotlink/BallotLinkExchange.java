@@ -39,7 +39,8 @@ class BallotLinkExchange {
 
     private record Access(BallotGrant grant, Instant until) {}
 
-    private Optional<Access> access(UUID proposalId, VoteClient.VoteEnd end, boolean allowsResultOnly) {
+    private Optional<Access> access(
+            UUID proposalId, VoteClient.VoteEnd end, boolean allowsResultOnly) {
         Instant now = clock.instant();
         if (!end.isFinal() && now.isBefore(end.at())) {
             return Optional.of(new Access(new BallotGrant(proposalId), end.at()));

@@ -60,6 +60,7 @@ public class VoteClient {
     /**
      * Returns the number of a proposal that prevents changing the weight decimals: its rules
      * contain a weight, and its voters are not frozen yet.
+     *
      * @throws ProblemException {@code unavailable} if proposal-service does not answer
      */
     public Optional<Long> waitingWithAmounts(UUID spaceId) {

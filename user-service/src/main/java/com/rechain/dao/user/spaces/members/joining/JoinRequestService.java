@@ -141,7 +141,8 @@ class JoinRequestService {
                     : new UnknownRequest();
         }
         end(spaceId, accountId, JoinRequestState.ADMITTED, editorId, now);
-        WeightSource source = request.givenWeight() == null ? WeightSource.JOINED : WeightSource.SET;
+        WeightSource source =
+                request.givenWeight() == null ? WeightSource.JOINED : WeightSource.SET;
         MemberView member =
                 roster.admit(
                         spaceId,

@@ -101,7 +101,8 @@ public class MembershipResource {
         UUID me = caller.require().userId();
         IdempotentRequest idempotentRequest =
                 IdempotentRequest.of(me, me, key, "POST /spaces/" + idOrSlug + "/join", null);
-        return keys.once(idempotentRequest, () -> joined(memberships.join(SpaceKey.parse(idOrSlug), me)));
+        return keys.once(
+                idempotentRequest, () -> joined(memberships.join(SpaceKey.parse(idOrSlug), me)));
     }
 
     @POST

@@ -51,7 +51,8 @@ class Standings {
             Set<AccountInSpace> outsiders = new HashSet<>(asked);
             Set<AccountInSpace> banned = new HashSet<>();
             for (MemberRow row :
-                    filterByPeople(Sql.of(MEMBERSHIPS), asked).list(connection, Standings::member)) {
+                    filterByPeople(Sql.of(MEMBERSHIPS), asked)
+                            .list(connection, Standings::member)) {
                 AccountInSpace who = row.who();
                 if (row.state() == MembershipState.BANNED) {
                     banned.add(who);

@@ -68,7 +68,8 @@ class OwnSpacesReads {
     }
 
     Versioned<Optional<UUID>> idOf(String slug, long minVersion) {
-        return reads.read(minVersion, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
+        return reads.read(
+                minVersion, c -> Sql.of(ID).with(slug).first(c, row -> Columns.id(row, 1)));
     }
 
     /** Reads the overview of any space, even a private one. The caller checks access. */

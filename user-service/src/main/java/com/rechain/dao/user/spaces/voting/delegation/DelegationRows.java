@@ -124,7 +124,8 @@ public final class DelegationRows {
                 .list(connection, row -> Columns.id(row, "delegator_id"));
     }
 
-    private static Sql within(String conditionTemplate, UUID spaceId, Occasion occasion, Instant at) {
+    private static Sql within(
+            String conditionTemplate, UUID spaceId, Occasion occasion, Instant at) {
         List<Scope> scopes = occasion.scopes();
         String query = LIVE.formatted(conditionTemplate.formatted(placeholders(scopes))) + ORDER;
         Sql sql = Sql.of(query).with(at).with(spaceId).with(at);

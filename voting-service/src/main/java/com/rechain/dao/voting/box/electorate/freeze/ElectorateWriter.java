@@ -173,7 +173,8 @@ final class ElectorateWriter implements ElectorateSink {
         }
         ElectorateReady ready = ElectorateReady.of(lease, totals, source.scale(), now);
         VoteRecord record =
-                ready.logRecord(source.invitees().size()).with("proxies", totals.votersWithoutOwnWeight());
+                ready.logRecord(source.invitees().size())
+                        .with("proxies", totals.votersWithoutOwnWeight());
         writes.finish(
                 connection ->
                         FrozenEntryRows.markReady(connection, lease, totals, source.scale(), now),

@@ -13,8 +13,9 @@ import java.util.UUID;
 
 /**
  * The data that a transaction has read and locked before it decides a batch of ballots.
+ *
  * @param weights the current weight of each locked electorate entry: the voters, and the delegates
- * who may lose weight to them
+ *     who may lose weight to them
  * @param current the current ballots of these voters and delegates
  * @param keys the idempotency keys that were used before
  * @param liveFlows by voter, the delegated weight that this voter's first ballot takes back

@@ -10,6 +10,7 @@ import java.util.Optional;
 
 /**
  * Decides whether new ballots end a vote early or extend it, according to the vote's rules.
+ *
  * @param counted the tally without the new ballots; it is not changed
  */
 public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {

@@ -44,7 +44,8 @@ final class BallotDeadlines {
                 oldest.expire();
             } else {
                 // A ballot that arrives during this sleep cannot expire before the wake-up.
-                LockSupport.parkNanos(this, oldest == null ? timeout.toNanos() : oldest.nanosLeft());
+                LockSupport.parkNanos(
+                        this, oldest == null ? timeout.toNanos() : oldest.nanosLeft());
             }
         }
     }

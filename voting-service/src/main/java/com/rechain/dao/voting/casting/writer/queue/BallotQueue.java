@@ -88,7 +88,8 @@ final class BallotQueue {
         queue.drainTo(batch, config.batch() - 1);
         while (batch.size() < config.batch()) {
             long age = System.nanoTime() - began;
-            long wait = Math.max(lingerNanos - age, Company.nextWait(batch.size(), age, maxWaitNanos));
+            long wait =
+                    Math.max(lingerNanos - age, Company.nextWait(batch.size(), age, maxWaitNanos));
             QueuedBallot next = queue.poll(wait, TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;

@@ -72,7 +72,8 @@ final class BatchWriter {
     }
 
     /** Writes the first half first, so that the ballots of one voter keep their order. */
-    private boolean writeInHalves(List<QueuedBallot> batch, Exception failure, CastOutcome outcomeIfAlone) {
+    private boolean writeInHalves(
+            List<QueuedBallot> batch, Exception failure, CastOutcome outcomeIfAlone) {
         if (batch.size() == 1) {
             LOG.errorf(
                     failure,

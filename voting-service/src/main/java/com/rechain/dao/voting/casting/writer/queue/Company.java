@@ -35,7 +35,8 @@ final class Company {
     boolean shouldWait(long now) {
         return batchesToSkip == 0
                 && ballotsSeen >= TARGET_BATCH_SIZE
-                && now - recentBallotNanos[(int) (ballotsSeen % TARGET_BATCH_SIZE)] < FREQUENCY_WINDOW_NANOS;
+                && now - recentBallotNanos[(int) (ballotsSeen % TARGET_BATCH_SIZE)]
+                        < FREQUENCY_WINDOW_NANOS;
     }
 
     /**
@@ -66,7 +67,8 @@ final class Company {
         } else if (!hasWaited) {
             batchesToSkip = Math.max(0, batchesToSkip - 1);
         } else if (++futileWaits >= MAX_FUTILE_WAITS) {
-            backoffBatches = Math.clamp(2L * backoffBatches, MIN_BACKOFF_BATCHES, MAX_BACKOFF_BATCHES);
+            backoffBatches =
+                    Math.clamp(2L * backoffBatches, MIN_BACKOFF_BATCHES, MAX_BACKOFF_BATCHES);
             batchesToSkip = backoffBatches;
         }
     }

@@ -89,7 +89,8 @@ final class BatchWriteRows {
                         hasOverrides
                                 ? statements
                                 : Stream.concat(statements.stream(), last.stream()).toList());
-        if (!replacements.isEmpty() && affected[replaceStatementIndex] != AFFECTED_PER_UPDATE * replacements.size()) {
+        if (!replacements.isEmpty()
+                && affected[replaceStatementIndex] != AFFECTED_PER_UPDATE * replacements.size()) {
             throw new SQLException("a ballot was missing although its voter's entry was locked");
         }
         if (hasOverrides) {

@@ -50,7 +50,8 @@ final class VoteEndMover {
 
     /** Whether this ballot could move the end of its vote. */
     static boolean mayMoveTheEnd(SubmittedBallot cast) {
-        return cast.box().rules().ending().mayEndEarly() || isInExtensionWindow(cast.box(), cast.receivedAt());
+        return cast.box().rules().ending().mayEndEarly()
+                || isInExtensionWindow(cast.box(), cast.receivedAt());
     }
 
     /**
@@ -145,7 +146,8 @@ final class VoteEndMover {
         BoxStatus row = Objects.requireNonNull(facts.boxes().get(box.proposalId()));
         return switch (cause.reason()) {
             case EXTENDED ->
-                    isInExtensionWindow(box, cause.castAt()) && row.endsAt().equals(box.scheduledEnd())
+                    isInExtensionWindow(box, cause.castAt())
+                                    && row.endsAt().equals(box.scheduledEnd())
                             ? Optional.of(cause.castAt().plus(extension(box)))
                             : Optional.empty();
             case CHAIR -> throw new IllegalStateException("a ballot cannot act as the chair");

@@ -66,7 +66,8 @@ public class AuditResource {
             description = "The archive of each vote takes the same header.")
     @APIResponseSchema(value = AuditView.class, responseDescription = "The contents of the link")
     public Response read(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret) {
         AuditorLinks.Link link = access.link(secret);
         return noStore(contents.of(link.scope(), link.expiresAt()));
@@ -82,7 +83,8 @@ public class AuditResource {
     @APIResponseSchema(value = NamePage.class, responseDescription = "One page")
     @Problems(OLD_LINK)
     public Response names(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID proposalId,
             @QueryParam("cursor") @Nullable String cursor) {
@@ -97,7 +99,8 @@ public class AuditResource {
     @APIResponseSchema(value = VoteMinutes.View.class, responseDescription = "The facts")
     @Problems(OLD_LINK)
     public Response minutes(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID proposalId) {
         return noStore(minutes.of(access.requireClosedVote(secret, proposalId)));
@@ -112,7 +115,8 @@ public class AuditResource {
     @APIResponseSchema(value = ChangePage.class, responseDescription = "One page")
     @Problems(OLD_LINK)
     public Response weightChanges(
-            @HeaderParam(AuditAccess.HEADER) @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
+            @HeaderParam(AuditAccess.HEADER)
+                    @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @QueryParam("cursor") @Nullable String cursor) {
         AuditScope scope = access.requireNameAccess(secret);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which entries one request adds to a meeting's journal (its log of check-ins and proxies).
  * A request that changes nothing adds none, and a refusal is thrown as a problem. Pure.
+ *
  * <p>A single officer cannot change a vote by backdating or undoing a line. Such a request is kept
  * as a correction, and is applied when a second officer confirms it.
  */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that a meeting accepts check-ins or proxies at this time, and throws a problem if not.
+ *
  * @param heldAt when it happened, if the entry is backdated
  */
 record JournalWindow(FloorState floor, Instant now, @Nullable Instant heldAt) {

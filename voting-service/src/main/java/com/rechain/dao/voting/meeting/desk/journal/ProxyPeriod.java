@@ -5,6 +5,7 @@ import java.util.UUID;
 
 /**
  * The period in which {@code holder} represents {@code giver} at a meeting.
+ *
  * @param until the first instant without the proxy; {@link Instant#MAX} if it is still in force
  */
 record ProxyPeriod(UUID giver, UUID holder, Instant from, Instant until) {

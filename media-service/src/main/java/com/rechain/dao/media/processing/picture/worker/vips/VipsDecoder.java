@@ -56,7 +56,8 @@ final class VipsDecoder {
         if (!picture.hasAlpha()) {
             return inMemory(picture.resized(target));
         }
-        VipsImage premultiplied = applyAndClose(picture.premultiplied(), opened -> opened.resized(target));
+        VipsImage premultiplied =
+                applyAndClose(picture.premultiplied(), opened -> opened.resized(target));
         return inMemory(applyAndClose(premultiplied, VipsImage::unpremultiplied));
     }
 

@@ -20,6 +20,7 @@ import org.jboss.logging.Logger;
  * Sends one part (a set of shards) of the outbox table to Kafka, in batches. Only one instance of a
  * service does this at a time: the one whose transaction has locked the lease row of this part. The
  * others find the row locked and wait.
+ *
  * <p>Events that this process has just committed are sent from memory and without a transaction, if
  * no other events of their aggregates are waiting.
  */

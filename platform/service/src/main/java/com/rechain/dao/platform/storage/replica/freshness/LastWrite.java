@@ -2,6 +2,7 @@ package com.rechain.dao.platform.storage.replica.freshness;
 
 /**
  * The time of a caller's last write.
+ *
  * @param micros the primary's time after the commit; 0 if there was no recent write
  * @param certain false if a write through another instance may be missing
  */

@@ -65,7 +65,8 @@ public class OwnWrites implements AnnouncementListener {
                         .maximumSize(MAX_IN_PROCESS)
                         .expireAfterWrite(kept.plus(AnnouncementLease.LONGEST_KEPT))
                         .<UUID, Long>evictionListener((_, micros, _) ->
-                                lastEvictedMicros.accumulateAndGet(micros == null ? 0 : micros, Math::max))
+                                lastEvictedMicros.accumulateAndGet(
+                                        micros == null ? 0 : micros, Math::max))
                         .build();
         inRedis = new SharedWrites(redis, service, kept);
         announcements.listen(this);
@@ -107,7 +108,9 @@ public class OwnWrites implements AnnouncementListener {
      */
     public long unchangedSince(UUID caller) {
         long lastWriteMicros = inProcess(caller);
-        return Math.max(lastWriteMicros, Math.max(lastEvictedMicros.get(), announcements.lease().completeSince()));
+        return Math.max(
+                lastWriteMicros,
+                Math.max(lastEvictedMicros.get(), announcements.lease().completeSince()));
     }
 
     /** The last write of {@code caller}, if it is so recent that a replica may still lack it. */

@@ -102,7 +102,8 @@ public class HeartbeatMonitor {
     public ReplicaState state() {
         ReplicaState known = state;
         boolean overdue =
-                System.nanoTime() - checkedAt > (isPollingSlowly ? OVERDUE_AT_REST_NANOS : OVERDUE_NANOS);
+                System.nanoTime() - checkedAt
+                        > (isPollingSlowly ? OVERDUE_AT_REST_NANOS : OVERDUE_NANOS);
         return overdue ? known.unreachable() : known;
     }
 

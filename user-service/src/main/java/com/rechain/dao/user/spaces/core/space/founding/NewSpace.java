@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a space to create.
+ *
  * @param ballotLinks whether members can vote by an emailed link, without signing in
  * @param template chooses its first settings; null for the default settings
  * @param timeZone the time zone of its votes, if a template is used; null for the founder's

@@ -69,7 +69,9 @@ public class DirectoryReads {
                         .filter(one -> one.score() >= MIN_JOINED_MEMBERS)
                         .toList();
         Placement shown =
-                isSingleOrganisation || top.isEmpty() ? Placement.ORGANISATION : top.getFirst().placement();
+                isSingleOrganisation || top.isEmpty()
+                        ? Placement.ORGANISATION
+                        : top.getFirst().placement();
         return new ShowcaseView(
                 top.stream().filter(one -> one.placement() == shown).map(Ranked::space).toList(),
                 isSingleOrganisation);

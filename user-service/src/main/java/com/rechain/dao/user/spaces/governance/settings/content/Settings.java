@@ -115,6 +115,7 @@ public record Settings(
 
     /**
      * How long the actions of a passed proposal wait, and who may veto them.
+     *
      * @param graceSeconds how long actions can still be executed once they are due
      */
     @Schema(name = "TimelockSettings")

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /**
  * The person that a cell of an uploaded member list identifies.
+ *
  * @param text the email address, handle or id, without surrounding text
  * @param name the name beside an address, as in {@code Ada <ada@example.org>}; may be empty
  */

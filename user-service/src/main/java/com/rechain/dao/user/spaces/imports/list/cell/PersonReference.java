@@ -8,6 +8,7 @@ import java.util.UUID;
 
 /**
  * The id, handle or email address by which an uploaded list identifies a person.
+ *
  * @param value normalized for comparison in the database
  */
 public record PersonReference(Kind kind, String value) {

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * A column of an uploaded member list, with sample cells for guessing what it holds.
+ *
  * @param index from 0
  * @param caption its header with the cells above and below that belong to it
  * @param name the meaning that its header suggests

@@ -51,7 +51,8 @@ public final class ColumnDoubts {
         boolean isOneVoteEach = !needsWeights && saysOneVoteEach(table);
         found.person()
                 .filter(_ -> !chosen.isDecided(Meaning.WEIGHT))
-                .flatMap(personMeaning -> weights(numbers(table, personMeaning), needsWeights, isOneVoteEach))
+                .flatMap(personMeaning ->
+                        weights(numbers(table, personMeaning), needsWeights, isOneVoteEach))
                 .ifPresent(doubts::add);
         roles().ifPresent(doubts::add);
         return doubts;
@@ -156,7 +157,8 @@ public final class ColumnDoubts {
         if (taken == null || taken.isSuspect()) {
             return false;
         }
-        boolean isMeant = needsWeights || taken.cells().isEmpty() || Column.haveOnlyApiHeaders(columns);
+        boolean isMeant =
+                needsWeights || taken.cells().isEmpty() || Column.haveOnlyApiHeaders(columns);
         Predicate<NumberColumn> isRival =
                 one -> one.score() >= 0 || Hint.VOTES.isIn(one.column().caption());
         return (isMeant || !(taken.mayBeBodyWeights() || taken.mayBeChoirParts()))

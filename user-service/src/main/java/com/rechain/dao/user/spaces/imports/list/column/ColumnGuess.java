@@ -120,7 +120,9 @@ public final class ColumnGuess {
                 decide(Meaning.USER_ID, idsOfApi)
                         || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.API))
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.API))
-                        || decide(Meaning.EMAIL, named(Meaning.EMAIL, Match.NAME).and(resemblesEmails))
+                        || decide(
+                                Meaning.EMAIL,
+                                named(Meaning.EMAIL, Match.NAME).and(resemblesEmails))
                         || decide(Meaning.EMAIL, isEmail.and(Column::hasAddresses))
                         || decide(Meaning.EMAIL, Column::hasAddresses)
                         || decide(Meaning.HANDLE, named(Meaning.HANDLE, Match.NAME))
@@ -168,7 +170,8 @@ public final class ColumnGuess {
     private boolean holdsSpaceRoles(Column roles) {
         Stream<SpaceRole> read =
                 roles.cells().stream().flatMap(cell -> RoleCell.read(cell).stream());
-        return read.anyMatch(role -> role != SpaceRole.MEMBER) || Column.haveOnlyApiHeaders(columns);
+        return read.anyMatch(role -> role != SpaceRole.MEMBER)
+                || Column.haveOnlyApiHeaders(columns);
     }
 
     static boolean hasOnlyRoles(Column column) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /**
  * Judges whether a column of an uploaded member list may hold voting weights. Any numeric column
  * may, unless there is evidence against it.
+ *
  * @param cells its first cells with a letter or digit, however far down they are
  */
 record NumberColumn(Column column, List<String> cells, List<Row> body) {

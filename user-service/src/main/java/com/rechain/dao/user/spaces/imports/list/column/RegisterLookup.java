@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds the weights from another sheet of a workbook to a table of people, as extra columns. Two
  * rows match if they are the only ones that agree in all shared columns.
+ *
  * @param unmatched the rows of the other sheet that match no person
  */
 public record RegisterLookup(Table table, List<Row> unmatched) {
@@ -30,7 +31,8 @@ public record RegisterLookup(Table table, List<Row> unmatched) {
         if (register == null || header == null) {
             return new RegisterLookup(people, List.of());
         }
-        Row otherHeader = register.rows().stream().filter(Row::hasWeightHeader).findFirst().orElseThrow();
+        Row otherHeader =
+                register.rows().stream().filter(Row::hasWeightHeader).findFirst().orElseThrow();
         List<Integer> weights =
                 otherHeader.columns(Hint::namesWeights).stream().limit(MAX_COLUMNS).toList();
         List<Row> otherRows =

@@ -6,11 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of an uploaded member list, and what was detected about its file.
+ *
  * @param separator the CSV separator; 0 for other formats
  * @param sheets the names of all sheets of a workbook that have content
  * @param sheetsWithPeople the sheets that may hold the list. The rows are from the first
  * @param isEncodingGuessed whether the text is neither UTF-8 nor in a named encoding, and was read
- * as Windows-1252
+ *     as Windows-1252
  */
 public record ListFile(
         ListFormat format,

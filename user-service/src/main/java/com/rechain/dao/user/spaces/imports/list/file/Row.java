@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * A row of an uploaded list, with at least one cell that is not empty.
+ *
  * @param index its position among the rows of the file, from 0. One line can have several rows
  * @param number its line in a text, its row in a sheet, or its position among contacts; from 1
  * @param cells the trimmed texts of its cells

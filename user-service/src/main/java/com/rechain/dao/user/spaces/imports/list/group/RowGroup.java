@@ -6,6 +6,7 @@ import java.util.List;
 
 /**
  * Rows of an uploaded list that stand out in the same way, so the uploader is asked about them.
+ *
  * @param id its kind, optionally followed by a hyphen and a unique suffix
  * @param label the heading or cell that sets the rows apart; may be empty
  * @param isLikelyMeant whether the best guess is to import the rows

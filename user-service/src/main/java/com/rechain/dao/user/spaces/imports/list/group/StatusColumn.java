@@ -107,7 +107,8 @@ public final class StatusColumn {
         if (!entitles && ticked > 0 && 2 * ticked < rowCount) {
             return byValue(value -> !isNo(value), StatusColumn::indicatesFormerMember);
         }
-        Predicate<String> isGone = value -> (entitles && isNo(value)) || indicatesFormerMember(value);
+        Predicate<String> isGone =
+                value -> (entitles && isNo(value)) || indicatesFormerMember(value);
         List<RowGroup> groups = new ArrayList<>(byValue(value -> !isYes(value), isGone));
         boolean isBlankMeant = !entitles || !rows(StatusColumn::isNo).isEmpty();
         groups.add(group("", "–", ticked > 0 ? blank : List.of(), isBlankMeant));
@@ -115,7 +116,8 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byDate(boolean isEnd, LocalDate today) {
-        List<RowGroup> groups = new ArrayList<>(byValue(StatusColumn::indicatesFormerMember, _ -> true));
+        List<RowGroup> groups =
+                new ArrayList<>(byValue(StatusColumn::indicatesFormerMember, _ -> true));
         Predicate<String> isPast =
                 value -> DateCell.latest(value).filter(today::isAfter).isPresent();
         List<Row> past = rows(isPast);
@@ -138,11 +140,13 @@ public final class StatusColumn {
     }
 
     private List<RowGroup> byWords(boolean isEnd) {
-        Predicate<String> isFormer = value -> indicatesFormerMember(value) || Hint.FORMER.isIn(value);
+        Predicate<String> isFormer =
+                value -> indicatesFormerMember(value) || Hint.FORMER.isIn(value);
         if (mostly(NumberCell::isNumber)
                 && (byValue.size() == rowCount || !Hint.STATUS.isIn(caption))) {
             return byValue(
-                    isFormer.and(value -> !NumberCell.isNumber(value)), StatusColumn::indicatesFormerMember);
+                    isFormer.and(value -> !NumberCell.isNumber(value)),
+                    StatusColumn::indicatesFormerMember);
         }
         if (isStatus()) {
             boolean isUniform = byValue.size() == 1 && blank.isEmpty();

@@ -57,7 +57,8 @@ public class ListAccess {
      */
     @Transactional(TxType.MANDATORY)
     public Editor reauthorize(SpaceKey key, Editor before) {
-        int decimals = primary.call(c -> WeightScaleRows.lockShared(c, before.space().id())).decimals();
+        int decimals =
+                primary.call(c -> WeightScaleRows.lockShared(c, before.space().id())).decimals();
         Editor editor = require(key, before.accountId());
         if (decimals != before.space().weightDecimals()) {
             throw new ProblemException(

@@ -107,7 +107,8 @@ class AddressCorrections {
         Duration validFor =
                 invitations.lifetimeCoveringMeetings(
                         spaceId, Duration.between(old.sentAt(), old.expiresAt()));
-        Invitation replacement = invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
+        Invitation replacement =
+                invitations.replace(old, spaceId, to, old.offer(), validFor, editorId);
         limits.requireWithinInvitationLimit(spaceId);
         primary.call(c -> redirectEndedInvitations(c, from, replacement));
         log.add(

@@ -153,7 +153,8 @@ public class InvitationResource {
                 IdempotentRequest.of(
                         editor, editor, key, "POST /spaces/" + idOrSlug + "/invitations", request);
         return keys.once(
-                idempotentRequest, () -> respond(invitations.invite(SpaceKey.parse(idOrSlug), editor, request)));
+                idempotentRequest,
+                () -> respond(invitations.invite(SpaceKey.parse(idOrSlug), editor, request)));
     }
 
     @DELETE

@@ -45,6 +45,7 @@ import java.util.function.Supplier;
  * becomes a member. If there is none, the person creates one on the page, unless the invitation is
  * for an account. An account that has not confirmed the address does not join, because anyone can
  * register with another person's address.
+ *
  * <p>The link signs in to a new account only. It is valid for weeks and gets forwarded, so it must
  * not open an existing account.
  */

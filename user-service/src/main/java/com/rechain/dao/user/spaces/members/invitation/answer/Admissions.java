@@ -71,7 +71,8 @@ class Admissions {
         InvitationAssessment assessment =
                 review.reviewPeople(invitation.spaceId(), List.of(account));
         InvitedPerson person = assessment.person(account);
-        Invitation personal = assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
+        Invitation personal =
+                assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
         boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
         if (isLink) {
             // A personal invitation takes precedence over an open link.

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One person in an uploaded invitation list. It is part of the request's idempotency hash.
+ *
  * @param place where it was read, such as {@code line 17}
  * @param text the email address, handle or id as it was written
  */

@@ -216,7 +216,8 @@ public class InviteeListResource {
                         "POST /spaces/" + idOrSlug + "/invitation-lists",
                         InviteeListService.lines(list, defaults, editor.space()));
         return keys.once(
-                idempotentRequest, () -> Response.ok(invitations.invite(space, editor, list, defaults)).build());
+                idempotentRequest,
+                () -> Response.ok(invitations.invite(space, editor, list, defaults)).build());
     }
 
     private PeopleList read(byte[] file, ListOptions options, Editor editor) throws IOException {

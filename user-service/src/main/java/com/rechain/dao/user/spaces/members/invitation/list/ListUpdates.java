@@ -146,7 +146,8 @@ class ListUpdates {
                     Objects.requireNonNullElse(
                             after.weight(),
                             InviteeLine.scaled(defaultWeight, list, editor.space()));
-            MemberDetails storedDetails = stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
+            MemberDetails storedDetails =
+                    stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
             MemberDetails listed = ListedDetails.of(list, line);
             boolean isReplaced = !one.pending().offersTheSameAs(after);
             boolean updatesName =
@@ -155,7 +156,8 @@ class ListUpdates {
                                     || (list.options().update()
                                             && (before.name() == null
                                                     || (storedDetails.number() != null
-                                                            && storedDetails.number()
+                                                            && storedDetails
+                                                                    .number()
                                                                     .equals(listed.number())))));
             List<Change> changes = new ArrayList<>();
             addIfChanged(changes, "weight", weightBefore, weight);

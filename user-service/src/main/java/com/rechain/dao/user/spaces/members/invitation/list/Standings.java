@@ -54,7 +54,9 @@ final class Standings {
                     .findFirst()
                     .map(InvitedPerson::accountId)
                     .or(() ->
-                            editorMailbox.filter(_ -> editorMailbox.equals(mailbox(one))).map(_ -> editor.accountId()))
+                            editorMailbox
+                                    .filter(_ -> editorMailbox.equals(mailbox(one)))
+                                    .map(_ -> editor.accountId()))
                     .ifPresent(id -> found.members.put(one, id));
             assessment
                     .valid(one)

@@ -100,7 +100,8 @@ public class BulkInvitations {
         if (!mails.allows(spaceId, due.size())) {
             throw new ProblemException(tooManyMails());
         }
-        Duration validFor = invitations.lifetimeCoveringMeetings(spaceId, Invitations.DEFAULT_LIFETIME);
+        Duration validFor =
+                invitations.lifetimeCoveringMeetings(spaceId, Invitations.DEFAULT_LIFETIME);
         for (Entry entry : due) {
             Invitation earlier = assessment.valid(entry.invitee()).orElse(null);
             invitations.replace(

@@ -86,7 +86,8 @@ class OwnAddresses {
                         .findFirst()
                         .map(found -> requireReservedFor(memberId, found))
                         .flatMap(id -> primary.call(c -> InvitationRows.find(c, id)));
-        if (before.filter(sent -> sent.sentAt().plus(MIN_RESEND_INTERVAL).isAfter(now)).isPresent()) {
+        if (before.filter(sent -> sent.sentAt().plus(MIN_RESEND_INTERVAL).isAfter(now))
+                .isPresent()) {
             return;
         }
         requireFree(spaceId, to);

@@ -39,11 +39,13 @@ import java.util.UUID;
 /**
  * Lets a person take over a membership that was created for them without a sign-in, once they
  * confirm the email address that it is reserved for. So they are not a member twice.
+ *
  * <ul>
- * <li>A new or unused account is merged into the member's account. The member's id stays, so this
- * is possible at any time.
- * <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
- * attendance logs refer to the old id, so the move waits until no vote or meeting runs. </ul>
+ *   <li>A new or unused account is merged into the member's account. The member's id stays, so this
+ *       is possible at any time.
+ *   <li>An account that is in use keeps its id, and the membership moves to it. Electorates and
+ *       attendance logs refer to the old id, so the move waits until no vote or meeting runs.
+ * </ul>
  */
 @ApplicationScoped
 public class Takeovers implements ProvedAddresses {

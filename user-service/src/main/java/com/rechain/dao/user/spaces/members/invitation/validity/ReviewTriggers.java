@@ -38,7 +38,8 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
     public void review(UUID spaceId, UUID accountId) {
         review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId)));
         Sql sent = Sql.of(SENT).with(accountId).add(" AND space_id = ?", spaceId);
-        review.endIfSenderLostRole(spaceId, primary.call(c -> sent.list(c, InvitationRows::invitation)));
+        review.endIfSenderLostRole(
+                spaceId, primary.call(c -> sent.list(c, InvitationRows::invitation)));
     }
 
     /** Takes no roster lock: the account is already locked, and that order could deadlock. */

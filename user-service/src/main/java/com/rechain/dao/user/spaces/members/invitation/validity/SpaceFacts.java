@@ -91,7 +91,8 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
      * account may have another email address.
      */
     public Map<String, InvitedPerson> answerers(Set<String> mailboxes) throws SQLException {
-        List<Answer> answers = selectInBatches(Sql.of(ANSWERED).with(spaceId), mailboxes, SpaceFacts::answer);
+        List<Answer> answers =
+                selectInBatches(Sql.of(ANSWERED).with(spaceId), mailboxes, SpaceFacts::answer);
         answers.sort(Comparator.comparing(Answer::at));
         Map<Invitee, InvitedPerson> people = people(answers.stream().map(Answer::by).toList());
         Map<String, InvitedPerson> last = new HashMap<>();
@@ -134,7 +135,10 @@ public record SpaceFacts(Connection connection, UUID spaceId) {
             throws SQLException {
         Set<UUID> ids = invitations.stream().map(Invitation::invitedBy).collect(Collectors.toSet());
         Map<UUID, InvitationSender> accounts = new HashMap<>();
-        selectInBatches(Sql.of(SENDERS).with(spaceId), ids, row -> Map.entry(Columns.id(row, "id"), sender(row)))
+        selectInBatches(
+                        Sql.of(SENDERS).with(spaceId),
+                        ids,
+                        row -> Map.entry(Columns.id(row, "id"), sender(row)))
                 .forEach(one -> accounts.put(one.getKey(), one.getValue()));
         return id -> accounts.getOrDefault(id, new InvitationSender.Proposal());
     }

@@ -136,7 +136,9 @@ class MemberTables {
 
     private List<Member> page(UUID spaceId, UUID after) {
         return reads.read(connection ->
-                Sql.of(READ).with(spaceId, after, PAGE_SIZE).list(connection, MemberTables::member));
+                Sql.of(READ)
+                        .with(spaceId, after, PAGE_SIZE)
+                        .list(connection, MemberTables::member));
     }
 
     private static Member member(ResultSet row) throws SQLException {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * A personal invitation that a member has accepted. A vote's frozen list of voters may contain an
  * earlier invitation of that person instead, so this also stands for their invitations that ended
  * unused, and for those that were corrected to their email address.
+ *
  * @param mailboxes the invited email address, and the one that the account has confirmed
  */
 record AcceptedInvitation(

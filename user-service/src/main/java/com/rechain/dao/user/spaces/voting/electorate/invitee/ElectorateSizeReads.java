@@ -52,7 +52,8 @@ public class ElectorateSizeReads implements ElectorateSizes {
         });
     }
 
-    private static boolean weightsDiffer(List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
+    private static boolean weightsDiffer(
+            List<EligibleInvitee> invitees, BigInteger min, BigInteger max) {
         return Stream.concat(
                                 Stream.of(min, max),
                                 invitees.stream().map(one -> one.weight().value()))

@@ -51,6 +51,7 @@ public class InviteeService {
 
     /**
      * A personal invitation, and the member who has accepted it or a later one.
+     *
      * @param readdressed whether an admin has corrected the invitation's email address
      */
     public record Acceptance(

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The right of one instance to freeze one electorate. It ends when another instance takes it.
+ *
  * @param owner a new id for each attempt, so that an old attempt cannot go on, not even on the same
- * instance
+ *     instance
  * @param takenAt the instant whose members and weights are frozen, not when the lease was taken
  * @param attempts the number of attempts so far, including this one
  * @param fixedDecimals the decimals of the amounts in the proposal; null if it names none

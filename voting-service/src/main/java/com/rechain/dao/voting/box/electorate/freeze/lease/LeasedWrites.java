@@ -45,7 +45,8 @@ public final class LeasedWrites {
         for (int from = 0; from < items.size(); from += chunkSize) {
             buffered.add(
                     new Waiting<>(
-                            writing, items.subList(from, Math.min(items.size(), from + chunkSize))));
+                            writing,
+                            items.subList(from, Math.min(items.size(), from + chunkSize))));
             if (buffered.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
                 transact(_ -> 0);
             }

@@ -104,7 +104,9 @@ public final class MemberSource implements ElectorateSource {
     private FrozenFlows flows(Map<UUID, List<Delegation>> inForce, Runnable keepLease) {
 
         Set<UUID> delegatorsAndDelegates = new HashSet<>(inForce.keySet());
-        inForce.values().forEach(some -> some.forEach(edge -> delegatorsAndDelegates.add(edge.delegateId())));
+        inForce.values()
+                .forEach(some ->
+                        some.forEach(edge -> delegatorsAndDelegates.add(edge.delegateId())));
         Map<UUID, BigInteger> own = new HashMap<>();
         // A cap is a share of all weight, which includes the invitees' weight.
         BigInteger total =

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A flow (an amount of delegated weight) as it is stored.
+ *
  * @param number its position among all flows of the vote in {@link Flow#ORDER}, from 0
  * @param ownerAddress the owner's wallet address; null unless this is a token vote
  */

@@ -19,7 +19,9 @@ public final class CodePages {
             windows-1257 x-MacRoman IBM850 GB18030 Big5 windows-31j EUC-KR x-windows-874\
             """;
 
-    /** Each byte as a character of {@link #WINDOWS_1252}. Its five gaps become control characters. */
+    /**
+     * Each byte as a character of {@link #WINDOWS_1252}. Its five gaps become control characters.
+     */
     private static final String CHARACTERS =
             IntStream.range(0, 256)
                     .mapToObj(code ->
@@ -43,7 +45,9 @@ public final class CodePages {
 
     private CodePages() {}
 
-    /** Decodes {@code file} as {@link #WINDOWS_1252}, reversibly: every byte maps to a character. */
+    /**
+     * Decodes {@code file} as {@link #WINDOWS_1252}, reversibly: every byte maps to a character.
+     */
     static String guess(byte[] file) {
         StringBuilder text = new StringBuilder(file.length);
         for (byte code : file) {

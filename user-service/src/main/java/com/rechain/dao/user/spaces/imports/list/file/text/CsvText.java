@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 
 /**
  * CSV text with its detected separator, which in Excel depends on the computer's region.
+ *
  * @param firstLine the file line number at which {@code rows} begins
  * @param separator a space if each line has a person, a space and a number
  */
@@ -36,7 +37,8 @@ record CsvText(String rows, int firstLine, char separator) {
         if (named.lookingAt()) {
             return new CsvText(text.substring(named.end()), 2, named.group(1).charAt(0));
         }
-        List<String> lines = text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_LINES).toList();
+        List<String> lines =
+                text.lines().filter(line -> !line.isBlank()).limit(SAMPLE_LINES).toList();
         // Below a lone "Name", commas belong to the names.
         if (!text.contains("@")
                 && !lines.isEmpty()

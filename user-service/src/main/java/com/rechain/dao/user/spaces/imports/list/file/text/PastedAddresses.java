@@ -52,7 +52,8 @@ final class PastedAddresses {
             while (piece.find()) {
                 String found = Cells.trim(piece.group(1));
                 addresses += found.contains("@") ? 1 : 0;
-                if ((addresses < 2 && isTableCell(found)) || pieces.size() > RowCollector.MAX_ROWS) {
+                if ((addresses < 2 && isTableCell(found))
+                        || pieces.size() > RowCollector.MAX_ROWS) {
                     return Optional.empty();
                 }
                 add(new Piece(number, found, piece.group(2)), pieces);
@@ -77,7 +78,8 @@ final class PastedAddresses {
             return;
         }
         List<String> words = BLANKS.splitAsStream(piece.text()).toList();
-        if (!isAddress(piece.text()) && words.stream().allMatch(PastedAddresses::isAddressOrHandle)) {
+        if (!isAddress(piece.text())
+                && words.stream().allMatch(PastedAddresses::isAddressOrHandle)) {
             words.forEach(word -> pieces.add(new Piece(piece.line(), word, " ")));
         } else if (!pieces.isEmpty() && continues(pieces.getLast(), piece)) {
             Piece start = pieces.removeLast();
@@ -118,7 +120,8 @@ final class PastedAddresses {
     }
 
     private static boolean isList(List<Piece> pieces) {
-        List<Piece> people = pieces.stream().filter(piece -> isAddressOrHandle(piece.text())).toList();
+        List<Piece> people =
+                pieces.stream().filter(piece -> isAddressOrHandle(piece.text())).toList();
         if (people.isEmpty()) {
             Predicate<String> isName = PersonCell::isName;
             return pieces.size() > 1

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decoded text of an uploaded file. A byte-order mark determines the encoding and is removed.
  * Without one, the text is UTF-8 if it is valid as such, otherwise in a legacy code page.
+ *
  * @param isGuessed whether it was read by {@link CodePages#guess}
  */
 record TableText(String text, boolean isGuessed) {

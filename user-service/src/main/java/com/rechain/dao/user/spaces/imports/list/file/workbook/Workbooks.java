@@ -103,7 +103,8 @@ public final class Workbooks {
         return sheet.rows().stream().limit(SAMPLE_ROWS).anyMatch(Row::hasWeightHeader);
     }
 
-    private static Sheet readWholeSheet(Sheets book, String wanted) throws IOException, XMLStreamException {
+    private static Sheet readWholeSheet(Sheets book, String wanted)
+            throws IOException, XMLStreamException {
         Set<String> unread = new HashSet<>(Set.of(wanted));
         return book.read(name -> unread.remove(name) ? Integer.MAX_VALUE : 0).stream()
                 .filter(sheet -> !sheet.rows().isEmpty())
