@@ -1,4 +1,3 @@
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import java.util.UUID;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.api.MeetingsApi;
@@ -11,8 +10,7 @@ public class MeetingSteps {
     public static void main(String[] args) throws Exception {
         ApiClient client = FirstVote.client(args[0], args[1]);
         if (args[3].equals("lenient")) {
-            client.setObjectMapper(
-                    client.getObjectMapper().enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL));
+            NewEnumValues.readAsNull(client);
         }
         UUID id = UUID.fromString(args[2]);
         var meeting = FirstVote.retry(() -> new MeetingsApi(client).getMeeting(id, null, null));

@@ -78,7 +78,8 @@ final class GeneratedClient {
         Stream<Path> sources =
                 Stream.concat(
                         ProjectFiles.below(folder.resolve("src/main"), ".java").stream(),
-                        Stream.of("FirstVote.java", "MeetingSteps.java").map(PROGRAMS::resolve));
+                        Stream.of("FirstVote", "MeetingSteps", "ResultSteps", "NewEnumValues")
+                                .map(name -> PROGRAMS.resolve(name + ".java")));
 
         Command.of(
                         JDK.resolve("javac").toString(),
