@@ -37,7 +37,6 @@ record RestorePlan(Manifest manifest, Map<Schema, SchemaRequirements> schemas, l
         }
     }
 
-    /** Reads and checks the whole backup. */
     static RestorePlan of(ArchiveReader backup) throws IOException {
         Map<Schema, SchemaRequirements> schemas = new EnumMap<>(Schema.class);
         AtomicLong files = new AtomicLong();

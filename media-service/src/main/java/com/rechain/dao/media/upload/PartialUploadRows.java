@@ -29,7 +29,6 @@ final class PartialUploadRows {
                 .update(connection);
     }
 
-    /** The upload, if it belongs to this person. */
     static Optional<PartialUpload> find(Connection connection, UUID id, UUID accountId)
             throws SQLException {
         return Sql.of(FIND)

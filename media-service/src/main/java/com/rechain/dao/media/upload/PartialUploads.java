@@ -67,7 +67,6 @@ public class PartialUploads {
         return upload;
     }
 
-    /** The upload with this id, if it belongs to the person. */
     Optional<PartialUpload> find(UUID id, UUID accountId) {
         return primary.call(connection -> PartialUploadRows.find(connection, id, accountId));
     }

@@ -11,7 +11,6 @@ final class UploadHeaders {
     /** The length of the whole file. */
     static final String LENGTH = "Upload-Length";
 
-    /** The media type of a part. */
     static final String PART = "application/partial-upload";
 
     static final String YES = "?1";

@@ -26,7 +26,6 @@ class UploadMetrics {
         metrics.timer(UPLOADS, OUTCOME, STORED);
     }
 
-    /** Runs {@code accept} and measures it. */
     UploadOutcome measure(Supplier<UploadOutcome> accept) {
         Timer.Sample time = Timer.start(metrics);
         UploadOutcome outcome = accept.get();

@@ -14,7 +14,7 @@ sealed interface OperatorOutcome {
 
     record LastOperator() implements OperatorOutcome {}
 
-    /** One must be dismissed before another person can be appointed. */
+    /** An operator must be dismissed before another person can be appointed. */
     record TooManyOperators() implements OperatorOutcome {}
 
     /** The caller was dismissed concurrently. */

@@ -44,7 +44,6 @@ public class Operators implements AccountClosingStep {
         this.clock = clock;
     }
 
-    /** Whether the account is an operator now. */
     public boolean isOperator(UUID accountId) {
         return find(accountId).isPresent();
     }

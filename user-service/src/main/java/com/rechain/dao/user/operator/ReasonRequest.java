@@ -16,7 +16,6 @@ public record ReasonRequest(
                 @NotNull
                 @PlainText(min = 1, max = 500)
                 String reason) {
-    /** Normalizes the text. */
     public ReasonRequest {
         // Null is possible here: validation runs later and rejects it.
         if (reason != null) {

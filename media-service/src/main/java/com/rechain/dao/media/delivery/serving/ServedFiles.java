@@ -30,11 +30,7 @@ class ServedFiles {
         this.contents = contents;
     }
 
-    /**
-     * The response for a file.
-     *
-     * @param cacheControl the value of {@code Cache-Control}
-     */
+    /** The response for a file that the caller may read. */
     Response of(
             RequestedFile requested,
             ReadableFile file,

@@ -63,7 +63,6 @@ public class ContentStore {
         }
     }
 
-    /** Stores a document. */
     public void write(UUID id, Path document) {
         store.put(FOLDER + id + DOCUMENT, document);
     }

@@ -44,7 +44,7 @@ public final class FileHash {
         return base32(digest.digest(sha256OfContent));
     }
 
-    /** The first 160 bits as letters and digits. */
+    /** The first 160 bits in lower-case Base32. */
     private static String base32(byte[] bytes) {
         StringBuilder text = new StringBuilder(BITS / BITS_OF_A_LETTER);
         for (int bit = 0; bit < BITS; bit += BITS_OF_A_LETTER) {

@@ -36,7 +36,6 @@ public class ReadableFiles {
         this.reads = reads;
     }
 
-    /** The file with this key, if it can be read. */
     public Optional<ReadableFile> find(FileKey key) {
         return find(Set.of(key)).stream().findFirst();
     }

@@ -46,11 +46,7 @@ public final class FolderStore implements FileStore {
         this(folder, RESERVE_BYTES);
     }
 
-    /**
-     * Uses a folder.
-     *
-     * @param reserve how many bytes of the disk stay free
-     */
+    /** @param reserve how many bytes of the disk stay free */
     FolderStore(Path folder, long reserve) {
         this.reserve = reserve;
         try {

@@ -19,6 +19,5 @@ public interface UploadParts {
     /** Writes the parts to {@code target}, which must not exist. Returns the number of bytes. */
     long join(UUID uploadId, Path target);
 
-    /** Deletes all parts. */
     void delete(UUID uploadId);
 }

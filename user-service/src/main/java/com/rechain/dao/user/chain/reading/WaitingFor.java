@@ -2,7 +2,7 @@ package com.rechain.dao.user.chain.reading;
 
 /** The reason why a token's balances are not completely read yet. */
 public enum WaitingFor {
-    /** Its block is not final. */
+    /** The reading's block is not final yet. */
     FINALITY,
     /** Logs or balances are being read. */
     HOLDERS,

@@ -135,7 +135,6 @@ public class AccountService {
                 .flatMap(EmailAddress::parse);
     }
 
-    /** The account with this id, read from the primary. */
     @Transactional
     public Optional<AccountView> find(UUID id) {
         return accounts.findByIdOptional(id).map(Account::view);

@@ -36,7 +36,6 @@ public record ProfileChange(
                                 "Public, on my profile as a delegate in token spaces. An empty text removes it")
                 @PlainText(max = 1000, lines = true)
                 @Nullable String statement) {
-    /** Normalizes the texts. */
     public ProfileChange {
         displayName = displayName == null ? null : WrittenText.cleanLine(displayName);
         statement = statement == null ? null : WrittenText.clean(statement).strip();

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Provides an account's placeholder values for mails and for the pages of their links. */
+/** Provides the placeholder values for the page of a mail link. */
 @ApplicationScoped
 public class AccountPlaceholders {
     private final AccountService accounts;

@@ -1,4 +1,4 @@
-/** Notifies users by mail of changes to their account, and supplies the template values. */
+/** Notifies users by mail of changes to their account, and fills the pages of mail links. */
 @NullMarked
 package com.rechain.dao.user.identity.notice;
 

@@ -14,7 +14,6 @@ public record AddPasskeyRequest(
                 @PlainText(min = 1, max = 100)
                 String name,
         @Schema(required = true) @NotNull @Valid CreatedCredential credential) {
-    /** Normalizes the name. */
     public AddPasskeyRequest {
         // Null is possible here: validation runs later and rejects it.
         if (name != null) {

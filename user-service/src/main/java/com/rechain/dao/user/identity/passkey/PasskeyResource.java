@@ -64,7 +64,6 @@ public class PasskeyResource {
                     @NotNull
                     @PlainText(min = 1, max = 100)
                     String name) {
-        /** Normalizes the name. */
         public RenamePasskeyRequest {
             // Null is possible here: validation runs later and rejects it.
             if (name != null) {

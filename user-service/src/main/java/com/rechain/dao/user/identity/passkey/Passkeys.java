@@ -104,8 +104,7 @@ class Passkeys {
 
     /**
      * Registers a passkey that was created with {@link #options}.
-     *
-     * @throws HashPoolFullException if too many passwords are waiting to be hashed
+     * @throws HashPoolFullException if the recovery codes cannot be hashed because of overload
      */
     AddPasskeyOutcome add(UUID accountId, AddPasskeyRequest request) {
         if (party.isEmpty()) {

@@ -2,10 +2,8 @@ package com.rechain.dao.user.identity.password;
 
 /** Computes Argon2id version 19. All engines compute the same hashes, at different speed. */
 public interface Argon2Engine {
-    /** The length of a hash in bytes. */
     int HASH_LENGTH = 32;
 
-    /** The name of the engine in logs. */
     String name();
 
     /**

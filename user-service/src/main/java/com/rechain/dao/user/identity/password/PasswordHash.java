@@ -35,7 +35,6 @@ public record PasswordHash(Argon2Parameters parameters, byte[] salt, byte[] hash
                 parameters, decoder.decode(matcher.group(4)), decoder.decode(matcher.group(5)));
     }
 
-    /** This hash as a PHC string. */
     public String phc() {
         Base64.Encoder encoder = Base64.getEncoder().withoutPadding();
         return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"

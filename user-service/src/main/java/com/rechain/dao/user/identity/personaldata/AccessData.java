@@ -37,7 +37,6 @@ class AccessData implements PersonalData {
             @Nullable Instant endedAt,
             @Nullable String endedBecause) {}
 
-    /** The token of a program. */
     record ProgramToken(
             UUID id,
             String name,

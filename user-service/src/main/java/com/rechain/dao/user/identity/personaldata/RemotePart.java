@@ -15,12 +15,10 @@ enum RemotePart {
         this.file = file;
     }
 
-    /** The name of the service that stores this part. */
     String service() {
         return service;
     }
 
-    /** The file name in the archive. */
     String file() {
         return file;
     }

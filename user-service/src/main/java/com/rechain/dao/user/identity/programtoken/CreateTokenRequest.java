@@ -31,7 +31,6 @@ public record CreateTokenRequest(
                 @NotNull
                 @Size(min = 1, max = 256)
                 String currentPassword) {
-    /** Normalizes the name. */
     public CreateTokenRequest {
         // Null is possible here: validation runs later and rejects it.
         if (name != null) {

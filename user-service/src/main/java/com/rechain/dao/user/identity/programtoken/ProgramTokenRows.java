@@ -27,7 +27,6 @@ class ProgramTokenRows {
         this.primary = primary;
     }
 
-    /** A valid token with its owner. */
     record Owned(UUID accountId, ProgramTokenView token) {}
 
     void insert(UUID accountId, ProgramTokenView token, ProgramSecret secret) {
@@ -80,7 +79,6 @@ class ProgramTokenRows {
         primary.call(c -> Sql.of(REVOKE).with(now, accountId, now).update(c));
     }
 
-    /** Erases the names that the user gave to the tokens. */
     void eraseNames(UUID accountId) {
         primary.call(c ->
                 Sql.of("UPDATE program_token SET name = '' WHERE account_id = ?")

@@ -48,7 +48,6 @@ public record RegisterRequest(
                                 "The language of mails to you, as a BCP 47 tag. By default English")
                 @LanguageTag
                 @Nullable String locale) {
-    /** Normalizes the name. */
     public RegisterRequest {
         // Null is possible here: validation runs later and rejects it.
         if (displayName != null) {

@@ -80,7 +80,10 @@ public class RegistrationService {
         return account;
     }
 
-    /** Creates an account that gets its email address only by confirming it: another holds it. */
+    /**
+     * Creates an account whose email address another account holds. It gets the address by
+     * confirming it.
+     */
     private AccountView createClaimant(NewAccount wanted) {
         AccountView account = accounts.registerClaimant(wanted);
         confirmations.requestForClaimant(account, wanted.email());

@@ -13,7 +13,6 @@ public final class NewRecoveryCodes {
         this.codes = List.copyOf(codes);
     }
 
-    /** A code with its hash. */
     record Hashed(RecoveryCode code, PasswordHash hash) {}
 
     List<Hashed> codes() {

@@ -114,7 +114,6 @@ class Session {
         }
     }
 
-    /** Records that the user has entered the password again. */
     void confirmPassword(Instant now) {
         passwordConfirmedAt = now;
     }

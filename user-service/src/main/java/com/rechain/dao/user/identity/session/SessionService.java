@@ -123,7 +123,6 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
         return Page.of(rows, limit, row -> Cursor.encode(row.id()));
     }
 
-    /** Records that the user has entered the password again in this session. */
     @Transactional
     public void confirmPassword(UUID accountId, UUID sessionId) {
         Instant now = clock.instant();

@@ -37,7 +37,6 @@ public class AccessTokens {
         this.clock = clock;
     }
 
-    /** How long a token is valid. */
     public Duration lifetime() {
         return config.lifetime();
     }

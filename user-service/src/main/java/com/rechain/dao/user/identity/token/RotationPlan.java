@@ -20,7 +20,6 @@ record RotationPlan(Optional<Instant> nextActivatesAt, List<String> retired) {
     // still accepts its tokens.
     private static final Duration MARGIN = Duration.ofMinutes(2);
 
-    /** The plan for {@code keys} at {@code now}. */
     static RotationPlan at(Instant now, List<KeyTimes> keys, TokenConfig config) {
         List<KeyTimes> trusted = trusted(keys);
         return new RotationPlan(

@@ -13,7 +13,6 @@ public record Client(String address, String userAgent) {
     private static final int MAX_USER_AGENT_LENGTH = 255;
     private static final int MAX_ADDRESS_LENGTH = 64;
 
-    /** The client of {@code request}. */
     public static Client of(HttpServerRequest request) {
         String address =
                 request.remoteAddress() == null ? "unknown" : request.remoteAddress().hostAddress();

@@ -7,7 +7,6 @@ import jakarta.ws.rs.core.Response;
 public final class NoStoreResponses {
     private NoStoreResponses() {}
 
-    /** A response with status 200 and this body. */
     public static Response ok(Object body) {
         return Response.ok(body).header(HttpHeaders.CACHE_CONTROL, "no-store").build();
     }

@@ -17,7 +17,6 @@ public final class BinaryOfficeFile {
 
     private BinaryOfficeFile() {}
 
-    /** Whether the file starts with the compound file signature. */
     public static boolean hasSignature(ByteBuffer file) {
         return file.limit() >= Long.BYTES && file.getLong(0) == CompoundFile.SIGNATURE;
     }

@@ -49,7 +49,6 @@ public final class OfficeArchive {
         this.zip = zip;
     }
 
-    /** Whether a file begins as a ZIP archive. */
     public static boolean hasSignature(ByteBuffer file) {
         return file.limit() >= Integer.BYTES && file.getInt(0) == SIGNATURE;
     }

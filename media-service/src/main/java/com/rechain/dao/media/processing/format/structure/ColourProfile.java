@@ -26,7 +26,6 @@ public final class ColourProfile {
 
     private ColourProfile() {}
 
-    /** The profile in a complete JPEG. */
     public static Optional<byte[]> ofJpeg(ByteBuffer file) {
         return joined(JpegFile.profile(file.duplicate()));
     }
@@ -54,7 +53,6 @@ public final class ColourProfile {
         return buildProfile(exponent.getInt(), PngFile.find(file, PNG_POINTS, PNG_PIXELS));
     }
 
-    /** The profile in a complete WebP. */
     public static Optional<byte[]> ofWebp(ByteBuffer file) {
         return WebpFile.profile(file.duplicate().order(ByteOrder.LITTLE_ENDIAN))
                 .flatMap(profile -> joined(List.of(profile)));

@@ -29,7 +29,6 @@ final class WebpFile {
         return new PictureHeader(webp.width, webp.height, webp.orientation);
     }
 
-    /** The colour profile (ICC), if it has one. */
     static Optional<ByteBuffer> profile(ByteBuffer file) {
         return Optional.ofNullable(walk(file).profile);
     }

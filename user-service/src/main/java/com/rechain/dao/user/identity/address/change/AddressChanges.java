@@ -23,7 +23,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Mails a confirmation link to a user's new email address. The old one stays until it is used. */
+/**
+ * Mails a confirmation link to a user's new email address. The old address stays until the link is
+ * used.
+ */
 @ApplicationScoped
 public class AddressChanges {
     private static final Duration VALID_FOR = Duration.ofDays(1);

@@ -11,7 +11,6 @@ import java.util.Map;
  * has one implementation, a CDI bean, and one page in the web app.
  */
 public interface LinkAction {
-    /** The kind of link that this action handles. */
     LinkKind kind();
 
     /** The form fields that the user must fill in first. */

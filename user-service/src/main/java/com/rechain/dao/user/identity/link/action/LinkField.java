@@ -13,7 +13,7 @@ public enum LinkField {
         this.parameter = parameter;
     }
 
-    /** Its name in the form and in {@link LinkAnswers}. */
+    /** The field's name in the form and in {@link LinkAnswers}. */
     public String parameter() {
         return parameter;
     }

@@ -26,7 +26,6 @@ class IdentityRows {
         this.primary = primary;
     }
 
-    /** An identity with its account. */
     record Owned(UUID accountId, IdentityView identity) {}
 
     /**

@@ -8,7 +8,6 @@ import jakarta.ws.rs.core.Response;
  * the referrer are disabled.
  */
 public final class PageResponses {
-    /** The media type of pages. */
     public static final String HTML = "text/html;charset=UTF-8";
 
     private PageResponses() {}

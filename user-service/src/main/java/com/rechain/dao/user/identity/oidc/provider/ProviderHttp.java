@@ -33,7 +33,6 @@ class ProviderHttp {
                     .connectTimeout(CONNECT_TIMEOUT)
                     .build();
 
-    /** A response of the provider. */
     record Reply(int status, String body) {
         /**
          * The body read as JSON.

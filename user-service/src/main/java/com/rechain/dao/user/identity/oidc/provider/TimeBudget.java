@@ -11,7 +11,6 @@ final class TimeBudget {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /** A budget that runs from now on. */
     static TimeBudget of(Duration whole) {
         return new TimeBudget(System.nanoTime() + whole.toNanos());
     }

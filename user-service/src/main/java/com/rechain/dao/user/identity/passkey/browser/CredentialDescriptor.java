@@ -14,7 +14,6 @@ public record CredentialDescriptor(
         transports = List.copyOf(transports);
     }
 
-    /** The passkey with this credential id. */
     public static CredentialDescriptor of(byte[] credentialId, List<String> transports) {
         return new CredentialDescriptor("public-key", base64(credentialId), transports);
     }

@@ -21,7 +21,6 @@ public final class CommonPasswords {
         this.words = words;
     }
 
-    /** Reads the list from the class path. */
     public static CommonPasswords load() {
         try {
             Set<String> words = new HashSet<>();
@@ -35,7 +34,6 @@ public final class CommonPasswords {
         }
     }
 
-    /** The number of passwords in the list. */
     public int size() {
         return words.size();
     }

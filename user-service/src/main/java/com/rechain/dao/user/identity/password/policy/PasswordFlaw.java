@@ -26,7 +26,6 @@ public enum PasswordFlaw {
         return rule;
     }
 
-    /** The explanation that is shown to the user. */
     public String message() {
         return message;
     }

@@ -28,7 +28,6 @@ public class OneTimeTokens {
     /** How long a token can be used by default. */
     public static final Duration VALID_FOR = Duration.ofMinutes(10);
 
-    /** The number of bytes in a token. */
     public static final int LENGTH = 40;
 
     private static final String KEY_PURPOSE = "one-time tokens ";

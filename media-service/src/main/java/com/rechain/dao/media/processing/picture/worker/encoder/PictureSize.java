@@ -31,7 +31,6 @@ public record PictureSize(int width, int height) {
         return new PictureSize(scaled(width, scale), scaled(height, scale));
     }
 
-    /** The size with width and height swapped. */
     public PictureSize turned() {
         return new PictureSize(height, width);
     }

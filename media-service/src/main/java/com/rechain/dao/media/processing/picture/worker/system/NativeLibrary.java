@@ -32,7 +32,6 @@ public final class NativeLibrary {
         this.symbols = symbols;
     }
 
-    /** The standard C library. */
     static NativeLibrary standard() {
         return new NativeLibrary(Linker.nativeLinker().defaultLookup());
     }
@@ -52,12 +51,10 @@ public final class NativeLibrary {
         return (int) requireNonNull(invoke(function, JAVA_INT, fixed, arguments));
     }
 
-    /** Calls a function that returns a pointer. */
     public MemorySegment callForPointer(String function, int fixed, Object... arguments) {
         return (MemorySegment) requireNonNull(invoke(function, ADDRESS, fixed, arguments));
     }
 
-    /** Calls a function that returns nothing. */
     public void run(String function, Object... arguments) {
         invoke(function, null, arguments.length, arguments);
     }
