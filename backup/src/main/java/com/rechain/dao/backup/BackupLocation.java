@@ -2,7 +2,6 @@ package com.rechain.dao.backup;
 
 import com.rechain.dao.backup.storage.S3Access;
 import com.rechain.dao.backup.storage.Storage;
-import com.rechain.dao.backup.storage.Storages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ record BackupLocation(Storage storage, String name) implements AutoCloseable {
             }
             int folder = path.lastIndexOf('/') + 1;
             Storage storage =
-                    Storages.bucket(
+                    Storage.bucket(
                             access,
                             path.substring(0, bucketEnd),
                             path.substring(bucketEnd + 1, folder));
@@ -48,10 +47,10 @@ record BackupLocation(Storage storage, String name) implements AutoCloseable {
         }
         Path file = Path.of(address).toAbsolutePath();
         if (address.endsWith("/") || Files.isDirectory(file)) {
-            return new BackupLocation(Storages.folder(file), nameOrTimestamp("", now));
+            return new BackupLocation(Storage.folder(file), nameOrTimestamp("", now));
         }
         Path folder = Objects.requireNonNull(file.getParent(), "a file is in a folder");
-        return new BackupLocation(Storages.folder(folder), String.valueOf(file.getFileName()));
+        return new BackupLocation(Storage.folder(folder), String.valueOf(file.getFileName()));
     }
 
     private static String nameOrTimestamp(String name, Instant now) {

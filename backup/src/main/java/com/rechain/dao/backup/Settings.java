@@ -3,7 +3,6 @@ package com.rechain.dao.backup;
 import com.rechain.dao.backup.database.SchemaAccess;
 import com.rechain.dao.backup.storage.S3Access;
 import com.rechain.dao.backup.storage.Storage;
-import com.rechain.dao.backup.storage.Storages;
 import com.rechain.dao.services.Schema;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -104,12 +103,12 @@ final class Settings {
     /** The storage of uploaded files, as media-service has it. */
     Storage files() {
         if (find(MEDIA + "STORE").orElse("folder").equals("s3")) {
-            return Storages.bucket(
+            return Storage.bucket(
                     s3(MEDIA + "S3_"),
                     required(MEDIA + "S3_BUCKET"),
                     find(MEDIA + "S3_PREFIX").orElse(""));
         }
-        return Storages.folder(Path.of(required(MEDIA + "FOLDER")));
+        return Storage.folder(Path.of(required(MEDIA + "FOLDER")));
     }
 
     /** Where backups lie, if that is S3. */

@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -56,13 +55,14 @@ public final class ArchiveReader {
             }
             byte[] json = zip.readAllBytes();
             Manifest manifest = Manifest.read(json);
-            appendChecksum(computed, Checksum.sha256().digest(json), Manifest.NAME);
+            computed.append(Checksum.line(Checksum.sha256().digest(json), Manifest.NAME));
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 if (entry.getName().equals(ArchiveWriter.CHECKSUMS)) {
                     verifyChecksums(computed.toString(), new String(zip.readAllBytes(), UTF_8));
                     return manifest;
                 }
-                appendChecksum(computed, readEntry(entry.getName(), zip, entries), entry.getName());
+                computed.append(
+                        Checksum.line(readEntry(entry.getName(), zip, entries), entry.getName()));
             }
             throw new BackupException(INCOMPLETE);
         } catch (EOFException | ZipException e) {
@@ -86,10 +86,6 @@ public final class ArchiveReader {
         entries.next(name, content);
         content.transferTo(OutputStream.nullOutputStream());
         return digest.digest();
-    }
-
-    private static void appendChecksum(StringBuilder computed, byte[] digest, String name) {
-        computed.append(HexFormat.of().formatHex(digest)).append("  ").append(name).append('\n');
     }
 
     /** Closing an entry must not close the archive. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.util.HexFormat;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -59,12 +58,7 @@ public final class ArchiveWriter {
         zip.putNextEntry(new ZipEntry(name));
         content.writeTo(new DigestOutputStream(new Entry(zip), digest));
         zip.closeEntry();
-        // The line format of sha256sum.
-        checksums
-                .append(HexFormat.of().formatHex(digest.digest()))
-                .append("  ")
-                .append(name)
-                .append('\n');
+        checksums.append(Checksum.line(digest.digest(), name));
     }
 
     /** Closing an entry must not close the archive. */

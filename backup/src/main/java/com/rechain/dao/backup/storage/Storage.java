@@ -2,10 +2,22 @@ package com.rechain.dao.backup.storage;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Holds files by name. Parts of a name are separated by {@code /}. */
 public interface Storage extends AutoCloseable {
+    static Storage folder(Path folder) {
+        return new FolderStorage(folder);
+    }
+
+    /**
+     * The objects whose keys begin with {@code prefix}, such as {@code backups/}; it may be empty.
+     */
+    static Storage bucket(S3Access access, String bucket, String prefix) {
+        return new BucketStorage(access, bucket, prefix, MultipartUpload.PART_SIZE);
+    }
+
     /** Calls {@code action} with the name of each file, in no particular order. */
     void forEachName(NameAction action) throws IOException;
 

@@ -42,8 +42,8 @@ class BucketStorageIT {
                         true,
                         Optional.of("access"),
                         Optional.of("secret"));
-        all = Storages.bucket(access, "dao", "");
-        backups = Storages.bucket(access, "dao", "backups/");
+        all = Storage.bucket(access, "dao", "");
+        backups = Storage.bucket(access, "dao", "backups/");
     }
 
     @AfterAll
