@@ -48,12 +48,12 @@ final class PartialUploadRows {
     /** The incomplete uploads of a person, without the newest {@code kept} ones. */
     static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept)
             throws SQLException {
-        return Sql.of(OPEN).with(accountId, kept).list(connection, row -> Columns.id(row, 1));
+        return Sql.of(OPEN).with(accountId, kept).ids(connection);
     }
 
     static List<UUID> findOlderThan(Connection connection, Instant before, int max)
             throws SQLException {
-        return Sql.of(OLD).with(before, max).list(connection, row -> Columns.id(row, 1));
+        return Sql.of(OLD).with(before, max).ids(connection);
     }
 
     static int complete(Connection connection, UUID id, String hash) throws SQLException {

@@ -2,8 +2,8 @@ package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.MediaProblem;
 import com.rechain.dao.media.processing.format.FileCheck;
-import com.rechain.dao.media.processing.format.FileVerdict;
 import com.rechain.dao.media.processing.format.document.OfficeArchive;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import com.rechain.dao.media.processing.picture.PictureRefusal;
 import com.rechain.dao.media.storage.store.StoreException;
 import com.rechain.dao.media.upload.body.BodyReceiver;
@@ -18,7 +18,7 @@ final class UploadProblems {
 
     private UploadProblems() {}
 
-    static Problem of(FileVerdict.Refused reason) {
+    static Problem of(Flaw reason) {
         return switch (reason) {
             case NOT_SUPPORTED -> unsupported();
             case DISGUISED ->

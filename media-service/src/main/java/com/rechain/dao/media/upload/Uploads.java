@@ -2,9 +2,10 @@ package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.processing.format.FileCheck;
 import com.rechain.dao.media.processing.format.FileVerdict;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import com.rechain.dao.media.processing.picture.EncodedPicture;
-import com.rechain.dao.media.processing.picture.PictureEncoder;
 import com.rechain.dao.media.processing.picture.PictureRefusal;
+import com.rechain.dao.media.processing.picture.pool.DecoderPool;
 import com.rechain.dao.media.processing.virus.ScanResult;
 import com.rechain.dao.media.processing.virus.VirusScanner;
 import com.rechain.dao.media.storage.content.ContentStore;
@@ -41,7 +42,7 @@ class Uploads {
     private final FileCatalogue files;
     private final ContentStore contents;
     private final DiscardedContents discarded;
-    private final PictureEncoder encoder;
+    private final DecoderPool encoder;
     private final VirusScanner scanner;
     private final Clock clock;
 
@@ -49,7 +50,7 @@ class Uploads {
             FileCatalogue files,
             ContentStore contents,
             DiscardedContents discarded,
-            PictureEncoder encoder,
+            DecoderPool encoder,
             VirusScanner scanner,
             Clock clock) {
         this.files = files;
@@ -71,7 +72,7 @@ class Uploads {
     /** Stores a file, unless it is refused. The caller must have authorized the upload. */
     UploadOutcome accept(Received received) {
         return switch (FileCheck.check(received.path(), received.name())) {
-            case FileVerdict.Refused reason -> new Refused(UploadProblems.of(reason));
+            case FileVerdict.Refused(Flaw flaw) -> new Refused(UploadProblems.of(flaw));
             case FileVerdict.Accepted accepted
                     when received.spaceId() == null && !accepted.type().isPicture() ->
                     new Refused(UploadProblems.notAPicture());

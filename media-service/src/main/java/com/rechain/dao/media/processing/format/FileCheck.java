@@ -1,5 +1,7 @@
 package com.rechain.dao.media.processing.format;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+
 import com.rechain.dao.media.processing.format.FileVerdict.Accepted;
 import com.rechain.dao.media.processing.format.FileVerdict.Refused;
 import com.rechain.dao.media.processing.format.document.BinaryOfficeFile;
@@ -7,6 +9,7 @@ import com.rechain.dao.media.processing.format.document.OfficeArchive;
 import com.rechain.dao.media.processing.format.document.PdfFile;
 import com.rechain.dao.media.processing.format.document.TextFile;
 import com.rechain.dao.media.processing.format.structure.BadFileException;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import com.rechain.dao.media.processing.format.structure.PictureHeader;
 import com.rechain.dao.media.processing.format.structure.PolyglotCheck;
 import java.io.IOException;
@@ -43,7 +46,7 @@ public final class FileCheck {
                     channel.map(MapMode.READ_ONLY, 0, channel.size(), arena).asByteBuffer();
             return check(received, file, name);
         } catch (BadFileException e) {
-            return refusal(e.flaw());
+            return new Refused(e.flaw());
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read a received file", e);
         }
@@ -81,52 +84,36 @@ public final class FileCheck {
         // Checks the extension, because SVG, HTML and scripts are text too.
         return isText && checkName(namedText.orElse(FileType.TXT), name) instanceof Accepted text
                 ? text
-                : Refused.NOT_SUPPORTED;
+                : new Refused(Flaw.NOT_SUPPORTED);
     }
 
     private static FileVerdict checkContentAndName(FileType type, ByteBuffer file, String name) {
-        return refusal(type, file)
-                .<FileVerdict>map(refused -> refused)
-                .orElseGet(() -> checkName(type, name));
+        if (type == FileType.PDF) {
+            refuseIf(PolyglotCheck.isArchive(file), Flaw.DISGUISED);
+            PdfFile.check(file);
+        } else {
+            checkPicture(type, file);
+        }
+        return checkName(type, name);
     }
 
     private static FileVerdict checkOfficeType(String contentType, String name) {
         return FileType.ofContentType(contentType)
                 .filter(FileType::isOffice)
                 .map(type -> checkName(type, name))
-                .orElse(Refused.NOT_SUPPORTED);
-    }
-
-    private static Refused refusal(BadFileException.Flaw flaw) {
-        return switch (flaw) {
-            case DAMAGED -> Refused.DAMAGED;
-            case NOT_SUPPORTED -> Refused.NOT_SUPPORTED;
-            case ACTIVE_CONTENT -> Refused.ACTIVE_CONTENT;
-            case MACROS -> Refused.MACROS;
-            case ENCRYPTED -> Refused.ENCRYPTED;
-            case UNPACKS_TOO_LARGE -> Refused.UNPACKS_TOO_LARGE;
-        };
+                .orElse(new Refused(Flaw.NOT_SUPPORTED));
     }
 
     private static FileVerdict checkName(FileType type, String name) {
         return FileExtensionCheck.downloadName(type, name)
                 .<FileVerdict>map(fitting -> new Accepted(type, fitting))
-                .orElse(Refused.DISGUISED);
+                .orElse(new Refused(Flaw.DISGUISED));
     }
 
-    private static Optional<Refused> refusal(FileType type, ByteBuffer file) {
-        if (type == FileType.PDF) {
-            if (PolyglotCheck.isArchive(file)) {
-                return Optional.of(Refused.DISGUISED);
-            }
-            PdfFile.check(file);
-            return Optional.empty();
-        }
+    private static void checkPicture(FileType type, ByteBuffer file) {
         PictureHeader header = header(type, file);
         boolean isTooLong = Math.max(header.width(), header.height()) > LONGEST_SIDE;
-        if (isTooLong || header.width() * header.height() > MAX_PIXELS) {
-            return Optional.of(Refused.TOO_MANY_PIXELS);
-        }
-        return PolyglotCheck.isPolyglot(file) ? Optional.of(Refused.DISGUISED) : Optional.empty();
+        refuseIf(isTooLong || header.width() * header.height() > MAX_PIXELS, Flaw.TOO_MANY_PIXELS);
+        refuseIf(PolyglotCheck.isPolyglot(file), Flaw.DISGUISED);
     }
 }

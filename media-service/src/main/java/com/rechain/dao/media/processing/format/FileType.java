@@ -1,6 +1,9 @@
 package com.rechain.dao.media.processing.format;
 
-import java.nio.charset.StandardCharsets;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.ascii;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.isAt;
+
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -51,16 +54,17 @@ public enum FileType {
 
     /** Detects a picture or a PDF by its first bytes; empty for all other files. */
     public static Optional<FileType> of(byte[] first) {
-        if (begins(first, 0, new byte[] {(byte) 0xff, (byte) 0xd8, (byte) 0xff})) {
+        ByteBuffer start = ByteBuffer.wrap(first);
+        if (isAt(start, 0, new byte[] {(byte) 0xff, (byte) 0xd8, (byte) 0xff})) {
             return Optional.of(JPEG);
         }
-        if (begins(first, 0, PNG_SIGNATURE)) {
+        if (isAt(start, 0, PNG_SIGNATURE)) {
             return Optional.of(PNG);
         }
-        if (begins(first, 0, ascii("RIFF")) && begins(first, 8, ascii("WEBPVP8"))) {
+        if (isAt(start, 0, ascii("RIFF")) && isAt(start, 8, ascii("WEBPVP8"))) {
             return Optional.of(WEBP);
         }
-        return begins(first, 0, ascii("%PDF-")) ? Optional.of(PDF) : Optional.empty();
+        return isAt(start, 0, ascii("%PDF-")) ? Optional.of(PDF) : Optional.empty();
     }
 
     /** The type for a file name's extension. Stored files always have a known one. */
@@ -101,14 +105,5 @@ public enum FileType {
     /** All extensions of this type, in lower case. */
     List<String> extensions() {
         return extensions;
-    }
-
-    private static boolean begins(byte[] bytes, int at, byte[] expected) {
-        return bytes.length >= at + expected.length
-                && Arrays.equals(bytes, at, at + expected.length, expected, 0, expected.length);
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

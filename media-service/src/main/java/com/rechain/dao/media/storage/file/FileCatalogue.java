@@ -64,17 +64,14 @@ public class FileCatalogue {
 
     private AddFileOutcome add(Connection connection, MediaFile file, UUID uploaderId)
             throws SQLException {
-        UUID spaceId = file.spaceId();
-        if (spaceId != null) {
-            quotas.lock(connection, spaceId);
-        }
+        lock(connection, file);
         if (!FileRows.add(connection, file, nextCheck())) {
             keep(connection, file.key().hash(), uploaderId);
             return new AddFileOutcome.Present(
                     FileRows.find(connection, file.key().hash()).orElseThrow());
         }
         Optional<Problem> exceeded =
-                quotas.tryCharge(connection, uploaderId, spaceId, file.bytes());
+                quotas.tryCharge(connection, uploaderId, file.spaceId(), file.bytes());
         if (exceeded.isPresent()) {
             FileRows.remove(connection, file.id());
             return new AddFileOutcome.Exceeded(exceeded.get());

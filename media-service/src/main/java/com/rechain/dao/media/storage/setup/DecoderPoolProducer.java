@@ -1,7 +1,6 @@
 package com.rechain.dao.media.storage.setup;
 
 import com.rechain.dao.media.MediaConfig;
-import com.rechain.dao.media.processing.picture.PictureEncoder;
 import com.rechain.dao.media.processing.picture.pool.DecoderPool;
 import com.rechain.dao.media.processing.picture.pool.DecoderSettings;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -37,7 +36,7 @@ public class DecoderPoolProducer {
 
     @Produces
     @Singleton
-    PictureEncoder encoder() {
+    DecoderPool pool() {
         return pool;
     }
 

@@ -6,8 +6,6 @@ import com.rechain.dao.media.storage.store.FolderStore;
 import com.rechain.dao.media.storage.store.S3Settings;
 import com.rechain.dao.media.storage.store.S3Settings.Keys;
 import com.rechain.dao.media.storage.store.S3Store;
-import com.rechain.dao.media.storage.store.StoredParts;
-import com.rechain.dao.media.storage.store.UploadParts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -34,12 +32,6 @@ public class FileStoreProducer {
             case FOLDER -> new FolderStore(folder());
             case S3 -> new S3Store(settings(config.s3()));
         };
-    }
-
-    @Produces
-    @Singleton
-    UploadParts parts(FileStore store) {
-        return new StoredParts(store);
     }
 
     void close(@Disposes FileStore store) {

@@ -46,7 +46,9 @@ public final class FolderStore implements FileStore {
         this(folder, RESERVE_BYTES);
     }
 
-    /** @param reserve how many bytes of the disk stay free */
+    /**
+     * @param reserve how many bytes of the disk stay free
+     */
     FolderStore(Path folder, long reserve) {
         this.reserve = reserve;
         try {

@@ -12,6 +12,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.rechain.dao.media.processing.format.FileVerdict.Accepted;
 import com.rechain.dao.media.processing.format.FileVerdict.Refused;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import com.rechain.dao.media.support.SampleDocuments;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -79,38 +80,38 @@ class DocumentCheckTest {
         Arrays.fill(loop, 512, 1024, (byte) 0);
         String[] parts = IntStream.range(0, 10_000).mapToObj(i -> "p" + i).toArray(String[]::new);
         return Stream.of(
-                arguments(Refused.ACTIVE_CONTENT, TestPdfs.with(ATTACHED.formatted("bill.exe"))),
-                arguments(Refused.ACTIVE_CONTENT, TestPdfs.with("/JavaScript")),
-                arguments(Refused.ACTIVE_CONTENT, TestPdfs.with("%(\n<< /S /Launch >>")),
-                arguments(Refused.ACTIVE_CONTENT, TestPdfs.with("<</Encrypt 5 0 R/S/JavaScript>>")),
-                arguments(Refused.DAMAGED, join(PDF, ascii("5 0 obj 1 endobj"), new byte[2_000])),
-                arguments(Refused.MACROS, office(WORD, "word/VBAProject.bin")),
-                arguments(Refused.MACROS, office(WORD, "word/renamed.dat")),
-                arguments(Refused.MACROS, office(WORD, "word/embeddings/table.xlsm")),
-                arguments(Refused.MACROS, office(WORD, "setup.exe")),
-                arguments(Refused.MACROS, office("application/vnd.ms-excel.sheet.macroEnabled")),
-                arguments(Refused.MACROS, openDocument("text", "Basic/Standard/Module1.xml")),
-                arguments(Refused.MACROS, openDocument("text", "Object 1/Scripts/python/a.py")),
-                arguments(Refused.MACROS, compound(new byte[0], "WordDocument", "VBA")),
-                arguments(Refused.MACROS, compound(hex(SHEET, "01"), "Workbook")),
-                arguments(Refused.MACROS, compound(hex(VBA_INFO, "01"), "PowerPoint Document")),
-                arguments(Refused.ENCRYPTED, compound(new byte[0], "EncryptedPackage")),
-                arguments(Refused.ENCRYPTED, openDocument("text", "encrypted-package")),
-                arguments(Refused.UNPACKS_TOO_LARGE, SampleDocuments.unpackingTo(201)),
-                arguments(Refused.UNPACKS_TOO_LARGE, office(WORD, parts)),
-                arguments(Refused.DAMAGED, Arrays.copyOf(word, word.length / 2)),
-                arguments(Refused.DAMAGED, Arrays.copyOf(loop, 600)),
-                arguments(Refused.DAMAGED, loop),
-                arguments(Refused.NOT_SUPPORTED, office("image/png")),
-                arguments(Refused.NOT_SUPPORTED, openDocument("base")),
-                arguments(Refused.NOT_SUPPORTED, compound(new byte[0], "Installer")),
-                arguments(Refused.NOT_SUPPORTED, ascii("MZ\u0090\0\3\0\0\0")));
+                arguments(Flaw.ACTIVE_CONTENT, TestPdfs.with(ATTACHED.formatted("bill.exe"))),
+                arguments(Flaw.ACTIVE_CONTENT, TestPdfs.with("/JavaScript")),
+                arguments(Flaw.ACTIVE_CONTENT, TestPdfs.with("%(\n<< /S /Launch >>")),
+                arguments(Flaw.ACTIVE_CONTENT, TestPdfs.with("<</Encrypt 5 0 R/S/JavaScript>>")),
+                arguments(Flaw.DAMAGED, join(PDF, ascii("5 0 obj 1 endobj"), new byte[2_000])),
+                arguments(Flaw.MACROS, office(WORD, "word/VBAProject.bin")),
+                arguments(Flaw.MACROS, office(WORD, "word/renamed.dat")),
+                arguments(Flaw.MACROS, office(WORD, "word/embeddings/table.xlsm")),
+                arguments(Flaw.MACROS, office(WORD, "setup.exe")),
+                arguments(Flaw.MACROS, office("application/vnd.ms-excel.sheet.macroEnabled")),
+                arguments(Flaw.MACROS, openDocument("text", "Basic/Standard/Module1.xml")),
+                arguments(Flaw.MACROS, openDocument("text", "Object 1/Scripts/python/a.py")),
+                arguments(Flaw.MACROS, compound(new byte[0], "WordDocument", "VBA")),
+                arguments(Flaw.MACROS, compound(hex(SHEET, "01"), "Workbook")),
+                arguments(Flaw.MACROS, compound(hex(VBA_INFO, "01"), "PowerPoint Document")),
+                arguments(Flaw.ENCRYPTED, compound(new byte[0], "EncryptedPackage")),
+                arguments(Flaw.ENCRYPTED, openDocument("text", "encrypted-package")),
+                arguments(Flaw.UNPACKS_TOO_LARGE, SampleDocuments.unpackingTo(201)),
+                arguments(Flaw.UNPACKS_TOO_LARGE, office(WORD, parts)),
+                arguments(Flaw.DAMAGED, Arrays.copyOf(word, word.length / 2)),
+                arguments(Flaw.DAMAGED, Arrays.copyOf(loop, 600)),
+                arguments(Flaw.DAMAGED, loop),
+                arguments(Flaw.NOT_SUPPORTED, office("image/png")),
+                arguments(Flaw.NOT_SUPPORTED, openDocument("base")),
+                arguments(Flaw.NOT_SUPPORTED, compound(new byte[0], "Installer")),
+                arguments(Flaw.NOT_SUPPORTED, ascii("MZ\u0090\0\3\0\0\0")));
     }
 
     @ParameterizedTest(name = "{index}: {0}")
     @MethodSource
-    void refused(Refused cause, byte[] content) throws IOException {
-        assertThat(check(content, "")).isEqualTo(cause);
+    void refused(Flaw cause, byte[] content) throws IOException {
+        assertThat(check(content, "")).isEqualTo(new Refused(cause));
     }
 
     @ParameterizedTest
@@ -158,7 +159,7 @@ class DocumentCheckTest {
         assertThat(check(office(WORD), given))
                 .isEqualTo(
                         expected == null
-                                ? Refused.DISGUISED
+                                ? new Refused(Flaw.DISGUISED)
                                 : new Accepted(FileType.DOCX, expected));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.rechain.dao.media.processing.format.FileVerdict.Accepted;
 import com.rechain.dao.media.processing.format.FileVerdict.Refused;
+import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import com.rechain.dao.media.processing.picture.TestPictures;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -93,7 +94,7 @@ class FileCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void unsupported(String name, byte[] content) throws IOException {
-        assertThat(check(content, "photo.jpg")).isEqualTo(Refused.NOT_SUPPORTED);
+        assertThat(check(content, "photo.jpg")).isEqualTo(new Refused(Flaw.NOT_SUPPORTED));
     }
 
     static Stream<Arguments> damaged() {
@@ -124,7 +125,7 @@ class FileCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void damaged(String name, byte[] content) throws IOException {
-        assertThat(check(content, "")).isEqualTo(Refused.DAMAGED);
+        assertThat(check(content, "")).isEqualTo(new Refused(Flaw.DAMAGED));
     }
 
     static Stream<Arguments> tooManyPixels() {
@@ -140,7 +141,7 @@ class FileCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void tooManyPixels(String name, byte[] content) throws IOException {
-        assertThat(check(content, "")).isEqualTo(Refused.TOO_MANY_PIXELS);
+        assertThat(check(content, "")).isEqualTo(new Refused(Flaw.TOO_MANY_PIXELS));
     }
 
     @Test
@@ -166,7 +167,7 @@ class FileCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void disguised(String name, byte[] content) throws IOException {
-        assertThat(check(content, "")).isEqualTo(Refused.DISGUISED);
+        assertThat(check(content, "")).isEqualTo(new Refused(Flaw.DISGUISED));
     }
 
     static Stream<Arguments> active() {
@@ -188,7 +189,7 @@ class FileCheckTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource
     void active(String name, byte[] content) throws IOException {
-        assertThat(check(content, "")).isEqualTo(Refused.ACTIVE_CONTENT);
+        assertThat(check(content, "")).isEqualTo(new Refused(Flaw.ACTIVE_CONTENT));
     }
 
     /** Compares processor time, so that it does not matter how busy the machine is. */
@@ -241,13 +242,13 @@ class FileCheckTest {
     @ParameterizedTest
     @CsvSource({"photo.jpg.exe", "page.html", "drawing.svg", "photo.pdf", "notes.docx"})
     void aPictureWithTheNameOfAnotherTypeIsRefused(String name) throws IOException {
-        assertThat(check(JPEG, name)).isEqualTo(Refused.DISGUISED);
+        assertThat(check(JPEG, name)).isEqualTo(new Refused(Flaw.DISGUISED));
     }
 
     @ParameterizedTest
     @CsvSource({"plan.pdf.js", "plan.jpg", "plan.zip"})
     void aDocumentWithTheNameOfAnotherTypeIsRefused(String name) throws IOException {
-        assertThat(check(PDF, name)).isEqualTo(Refused.DISGUISED);
+        assertThat(check(PDF, name)).isEqualTo(new Refused(Flaw.DISGUISED));
     }
 
     private FileVerdict check(byte[] content, String name) throws IOException {

@@ -149,7 +149,7 @@ abstract class FileStoreTest {
 
     @Test
     void anUploadContinuesWhereItStopped() throws IOException {
-        UploadParts parts = new StoredParts(store());
+        UploadParts parts = new UploadParts(store());
         UUID upload = UUID.randomUUID();
 
         assertThat(parts.length(upload)).isZero();
@@ -169,7 +169,7 @@ abstract class FileStoreTest {
 
     @Test
     void partsBehindAGapDoNotCount() throws IOException {
-        UploadParts parts = new StoredParts(store());
+        UploadParts parts = new UploadParts(store());
         UUID upload = UUID.randomUUID();
 
         parts.append(upload, 0, file("a"));
@@ -180,7 +180,7 @@ abstract class FileStoreTest {
 
     @Test
     void theOtherUploadsKeepTheirParts() throws IOException {
-        UploadParts parts = new StoredParts(store());
+        UploadParts parts = new UploadParts(store());
         UUID ended = UUID.randomUUID();
         UUID other = UUID.randomUUID();
         parts.append(ended, 0, file("a"));

@@ -1,5 +1,7 @@
 package com.rechain.dao.media.processing.format.document;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException;
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
@@ -31,14 +33,12 @@ public final class BinaryOfficeFile {
     }
 
     private static String check(CompoundFile file) {
-        if (file.names().contains("VBA")) {
-            throw new BadFileException(Flaw.MACROS);
-        }
+        refuseIf(file.names().contains("VBA"), Flaw.MACROS);
         Map<String, Integer> top = file.topEntries();
         // Newer versions of Office use this container for documents with a password.
-        if (top.containsKey("ENCRYPTEDPACKAGE") || top.containsKey("ENCRYPTEDSUMMARY")) {
-            throw new BadFileException(Flaw.ENCRYPTED);
-        }
+        refuseIf(
+                top.containsKey("ENCRYPTEDPACKAGE") || top.containsKey("ENCRYPTEDSUMMARY"),
+                Flaw.ENCRYPTED);
         if (top.containsKey("WORDDOCUMENT")) {
             return "application/msword";
         }
@@ -58,20 +58,16 @@ public final class BinaryOfficeFile {
     /** Refuses passwords and Excel 4 macros, which are a special sheet type, not VBA. */
     private static void checkSheets(ByteBuffer records) {
         for (int at = 0; records.getChar(at) != END_RECORD; at += 4 + records.getChar(at + 2)) {
-            if (records.getChar(at) == PASSWORD_RECORD) {
-                throw new BadFileException(Flaw.ENCRYPTED);
-            }
-            if (records.getChar(at) == SHEET_RECORD && records.get(at + 9) == MACRO_SHEET) {
-                throw new BadFileException(Flaw.MACROS);
-            }
+            refuseIf(records.getChar(at) == PASSWORD_RECORD, Flaw.ENCRYPTED);
+            refuseIf(
+                    records.getChar(at) == SHEET_RECORD && records.get(at + 9) == MACRO_SHEET,
+                    Flaw.MACROS);
         }
     }
 
     private static void checkSlides(ByteBuffer records) {
         for (int at = 0; at + 16 <= records.limit(); at++) {
-            if (records.getLong(at) == VBA_INFO && records.getInt(at + 12) != 0) {
-                throw new BadFileException(Flaw.MACROS);
-            }
+            refuseIf(records.getLong(at) == VBA_INFO && records.getInt(at + 12) != 0, Flaw.MACROS);
         }
     }
 }

@@ -1,5 +1,7 @@
 package com.rechain.dao.media.processing.format.document;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException;
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.io.ByteArrayInputStream;
@@ -145,12 +147,6 @@ public final class OfficeArchive {
                     refuseIf(unpacked > MAX_UNPACKED_BYTES, Flaw.UNPACKS_TOO_LARGE);
                 }
             }
-        }
-    }
-
-    private static void refuseIf(boolean condition, Flaw flaw) {
-        if (condition) {
-            throw new BadFileException(flaw);
         }
     }
 }

@@ -1,9 +1,12 @@
 package com.rechain.dao.media.processing.format.document;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.ascii;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.isAt;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException;
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -65,9 +68,7 @@ public final class PdfFile {
 
     /** Throws {@link BadFileException} if the file is incomplete or has active content. */
     public static void check(ByteBuffer file) {
-        if (!isComplete(file)) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(!isComplete(file), Flaw.DAMAGED);
         new PdfFile(file).checkNames();
     }
 
@@ -165,15 +166,5 @@ public final class PdfFile {
             }
         }
         return -1;
-    }
-
-    private static boolean isAt(ByteBuffer file, int at, byte[] text) {
-        return at + text.length <= file.limit()
-                && file.get(at) == text[0]
-                && file.slice(at, text.length).equals(ByteBuffer.wrap(text));
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.processing.format.structure;
 
-/** A file is not valid in its format. */
+/** A received file is invalid or unsafe, and is refused. */
 public final class BadFileException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,6 +11,12 @@ public final class BadFileException extends RuntimeException {
         this.flaw = flaw;
     }
 
+    public static void refuseIf(boolean condition, Flaw flaw) {
+        if (condition) {
+            throw new BadFileException(flaw);
+        }
+    }
+
     public Flaw flaw() {
         return flaw;
     }
@@ -19,7 +25,11 @@ public final class BadFileException extends RuntimeException {
     public enum Flaw {
         /** The file is incomplete, or contradicts itself. */
         DAMAGED,
-        /** The file is an unsupported variant of its format. */
+        /** The file is two types at once, or its name says that it is another type. */
+        DISGUISED,
+        /** The picture has more pixels than may be decoded. */
+        TOO_MANY_PIXELS,
+        /** The file's type, or its variant of the type, is not supported. */
         NOT_SUPPORTED,
         /** The file is a PDF with scripts or programs, or one that can't be checked for them. */
         ACTIVE_CONTENT,

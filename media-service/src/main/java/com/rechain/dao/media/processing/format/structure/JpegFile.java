@@ -1,8 +1,11 @@
 package com.rechain.dao.media.processing.format.structure;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.ascii;
+import static com.rechain.dao.media.processing.format.structure.FileBytes.isAt;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,17 +45,13 @@ final class JpegFile {
 
     private static JpegFile walk(ByteBuffer file) {
         JpegFile jpeg = new JpegFile(file);
-        if (jpeg.nextMarker() != START_OF_IMAGE) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(jpeg.nextMarker() != START_OF_IMAGE, Flaw.DAMAGED);
         boolean hasScan = false;
         for (int marker = jpeg.nextMarker(); marker != END_OF_IMAGE; marker = jpeg.nextMarker()) {
             jpeg.readSegment(marker);
             hasScan |= marker == START_OF_SCAN;
         }
-        if (jpeg.width == 0 || !hasScan) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(jpeg.width == 0 || !hasScan, Flaw.DAMAGED);
         return jpeg;
     }
 
@@ -73,18 +72,16 @@ final class JpegFile {
 
     private void readSegment(int marker) {
         int length = file.remaining() < 2 ? 0 : file.getShort() & 0xffff;
-        if (length < 2 || length - 2 > file.remaining()) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(length < 2 || length - 2 > file.remaining(), Flaw.DAMAGED);
         ByteBuffer content = file.slice(file.position(), length - 2);
         file.position(file.position() + length - 2);
         if (isFrame(marker)) {
             readFrameHeader(marker, content);
-        } else if (marker == METADATA && !hasExif && begins(content, EXIF)) {
+        } else if (marker == METADATA && !hasExif && isAt(content, 0, EXIF)) {
             // Some programs add a second EXIF segment. Browsers take the first.
             hasExif = true;
             orientation = Exif.orientation(content.position(EXIF.length));
-        } else if (marker == PROFILE && begins(content, ICC)) {
+        } else if (marker == PROFILE && isAt(content, 0, ICC)) {
             int start = Math.min(ICC.length + PART_LENGTH, content.limit());
             profile.add(content.position(start));
         }
@@ -99,28 +96,13 @@ final class JpegFile {
     }
 
     private void readFrameHeader(int marker, ByteBuffer content) {
-        if (content.remaining() < 6 || width != 0) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(content.remaining() < 6 || width != 0, Flaw.DAMAGED);
         // Accepts 8-bit baseline, extended and progressive JPEGs; the other kinds are rare.
         boolean isCommon = marker <= 0xc2 && content.get(0) == 8;
         height = content.getShort(1) & 0xffff;
         width = content.getShort(3) & 0xffff;
         // A height of 0 means that it follows the first scan, which we do not support.
-        if (!isCommon || height == 0) {
-            throw new BadFileException(Flaw.NOT_SUPPORTED);
-        }
-        if (width == 0) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
-    }
-
-    private static boolean begins(ByteBuffer content, byte[] text) {
-        return content.remaining() >= text.length
-                && content.slice(0, text.length).equals(ByteBuffer.wrap(text));
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
+        refuseIf(!isCommon || height == 0, Flaw.NOT_SUPPORTED);
+        refuseIf(width == 0, Flaw.DAMAGED);
     }
 }

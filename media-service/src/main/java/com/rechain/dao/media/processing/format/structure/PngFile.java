@@ -1,5 +1,7 @@
 package com.rechain.dao.media.processing.format.structure;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +31,7 @@ final class PngFile {
                 orientation = Exif.orientation(content);
             }
         }
-        if (width == 0 || height == 0 || !hasPixels) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(width == 0 || height == 0 || !hasPixels, Flaw.DAMAGED);
         return new PictureHeader(width, height, orientation);
     }
 
@@ -48,9 +48,7 @@ final class PngFile {
     }
 
     private static int type(ByteBuffer file) {
-        if (file.remaining() < 8 + CHECKSUM_LENGTH) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(file.remaining() < 8 + CHECKSUM_LENGTH, Flaw.DAMAGED);
         return file.getInt(file.position() + 4);
     }
 
@@ -58,9 +56,7 @@ final class PngFile {
         int type = type(file);
         long length = file.getInt() & 0xffffffffL;
         file.getInt();
-        if (type != expected || length + CHECKSUM_LENGTH > file.remaining()) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(type != expected || length + CHECKSUM_LENGTH > file.remaining(), Flaw.DAMAGED);
         ByteBuffer content = file.slice(file.position(), (int) length);
         file.position(file.position() + (int) length + CHECKSUM_LENGTH);
         return content;

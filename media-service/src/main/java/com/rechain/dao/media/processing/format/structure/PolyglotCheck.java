@@ -1,7 +1,8 @@
 package com.rechain.dao.media.processing.format.structure;
 
+import static com.rechain.dao.media.processing.format.structure.FileBytes.ascii;
+
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -79,9 +80,5 @@ public final class PolyglotCheck {
             }
         }
         return true;
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 }

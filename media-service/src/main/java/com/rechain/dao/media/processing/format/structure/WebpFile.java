@@ -1,5 +1,7 @@
 package com.rechain.dao.media.processing.format.structure;
 
+import static com.rechain.dao.media.processing.format.structure.BadFileException.refuseIf;
+
 import com.rechain.dao.media.processing.format.structure.BadFileException.Flaw;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -35,25 +37,19 @@ final class WebpFile {
 
     private static WebpFile walk(ByteBuffer file) {
         long end = file.limit() < CONTAINER_LENGTH ? 0 : (file.getInt(4) & 0xffffffffL) + 8;
-        if (end < CONTAINER_LENGTH || end > file.limit()) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(end < CONTAINER_LENGTH || end > file.limit(), Flaw.DAMAGED);
         ByteBuffer chunks = file.limit((int) end).position(CONTAINER_LENGTH);
         WebpFile webp = new WebpFile();
         while (chunks.remaining() >= 8) {
             int type = chunks.getInt();
             long length = chunks.getInt() & 0xffffffffL;
-            if (length > chunks.remaining()) {
-                throw new BadFileException(Flaw.DAMAGED);
-            }
+            refuseIf(length > chunks.remaining(), Flaw.DAMAGED);
             ByteBuffer content = chunks.slice(chunks.position(), (int) length);
             webp.readChunk(type, content.order(ByteOrder.LITTLE_ENDIAN));
             // Chunks are padded to an even length.
             chunks.position((int) Math.min(end, chunks.position() + length + (length & 1)));
         }
-        if (!webp.hasPixels) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(!webp.hasPixels, Flaw.DAMAGED);
         return webp;
     }
 
@@ -69,9 +65,7 @@ final class WebpFile {
         if (type != LOSSY && type != LOSSLESS && type != EXTENDED) {
             return;
         }
-        if (content.remaining() < 10) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(content.remaining() < 10, Flaw.DAMAGED);
         hasPixels |= type != EXTENDED;
         switch (type) {
             case LOSSY -> grow(content.getShort(6) & 0x3fff, content.getShort(8) & 0x3fff);
@@ -80,9 +74,7 @@ final class WebpFile {
                 grow((bits & 0x3fff) + 1, (bits >>> 14 & 0x3fff) + 1);
             }
             default -> {
-                if ((content.get(0) & ANIMATED) != 0) {
-                    throw new BadFileException(Flaw.NOT_SUPPORTED);
-                }
+                refuseIf((content.get(0) & ANIMATED) != 0, Flaw.NOT_SUPPORTED);
                 grow((content.getInt(4) & 0xffffff) + 1, (content.getInt(6) >>> 8) + 1);
             }
         }
@@ -90,9 +82,7 @@ final class WebpFile {
 
     /** Keeps the larger size, because the canvas and the picture each state one. */
     private void grow(int width, int height) {
-        if (width == 0 || height == 0) {
-            throw new BadFileException(Flaw.DAMAGED);
-        }
+        refuseIf(width == 0 || height == 0, Flaw.DAMAGED);
         this.width = Math.max(this.width, width);
         this.height = Math.max(this.height, height);
     }

@@ -1,7 +1,6 @@
 package com.rechain.dao.media.processing.picture.pool;
 
 import com.rechain.dao.media.processing.format.FileType;
-import com.rechain.dao.media.processing.picture.PictureEncoder;
 import com.rechain.dao.media.processing.picture.PictureOutcome;
 import com.rechain.dao.media.processing.picture.PictureRefusal;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import org.jboss.logging.Logger;
  * Decodes pictures in other processes, so that a hostile picture can't harm the service. Processes
  * are started on demand and reused. One that crashes or times out is replaced.
  */
-public final class DecoderPool implements PictureEncoder, AutoCloseable {
+public final class DecoderPool implements AutoCloseable {
     private static final Logger LOG = Logger.getLogger(DecoderPool.class);
 
     private final DecoderSettings settings;
@@ -54,8 +53,12 @@ public final class DecoderPool implements PictureEncoder, AutoCloseable {
         }
     }
 
-    /** Encodes a picture. Throws {@link UncheckedIOException} if no process can be started. */
-    @Override
+    /**
+     * Re-encodes a received file: upright, in sRGB, without metadata. Blocks until it is done.
+     *
+     * @param received a complete file that {@code FileCheck} accepted as a picture
+     * @throws UncheckedIOException if no process can be started
+     */
     public PictureOutcome encode(Path received) {
         try {
             Optional<FileType> type = type(received);

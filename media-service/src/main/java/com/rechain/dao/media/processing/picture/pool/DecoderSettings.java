@@ -13,8 +13,4 @@ import java.time.Duration;
  * @param hasVips whether libvips is used where it is installed
  */
 public record DecoderSettings(
-        int processes, Duration limit, Duration patience, int megabytes, boolean hasVips) {
-    /** Enough for an instance with one or two processors. */
-    public static final DecoderSettings DEFAULT =
-            new DecoderSettings(2, Duration.ofSeconds(20), Duration.ofSeconds(5), 768, true);
-}
+        int processes, Duration limit, Duration patience, int megabytes, boolean hasVips) {}

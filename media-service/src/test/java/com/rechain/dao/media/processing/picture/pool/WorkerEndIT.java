@@ -2,13 +2,16 @@ package com.rechain.dao.media.processing.picture.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class WorkerEndIT {
     @Test
     void aWorkerEndsWhenTheServiceIsGone() throws Exception {
-        Process worker = WorkerCommand.builder(DecoderSettings.DEFAULT).start();
+        DecoderSettings settings =
+                new DecoderSettings(2, Duration.ofSeconds(20), Duration.ofSeconds(5), 768, true);
+        Process worker = WorkerCommand.builder(settings).start();
         try {
             // It has started when it says the name of its library.
             assertThat(worker.getInputStream().read()).isNotNegative();
