@@ -1,6 +1,5 @@
 package com.rechain.dao.user.operator;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.shared.audit.AuditEntry;
@@ -9,13 +8,13 @@ import com.rechain.dao.user.shared.audit.AuditKind;
 import com.rechain.dao.user.shared.audit.AuditLog;
 import com.rechain.dao.user.shared.web.EnumParameters;
 import com.rechain.dao.user.shared.web.Instants;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
@@ -82,9 +81,7 @@ public class AuditLogResource {
                         EnumParameters.of("kind", kind, AuditKind.values()),
                         instant("from", from),
                         instant("until", until));
-        return Response.ok(log.list(filter, PageLimit.of(limit), cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .build();
+        return NoStoreResponses.okPrivate(log.list(filter, PageLimit.of(limit), cursor));
     }
 
     private static @Nullable Instant instant(String name, @Nullable String text) {

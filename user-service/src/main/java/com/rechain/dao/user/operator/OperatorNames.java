@@ -31,10 +31,7 @@ class OperatorNames implements ProductionCheck {
     private void add(String name) {
         Optional<EmailAddress> email = EmailAddress.parse(name);
         Optional<Handle> handle = Handle.parse(name);
-        email.ifPresent(address -> {
-            emailKeys.add(address.key());
-            emailKeys.addAll(address.otherKeys());
-        });
+        email.ifPresent(address -> emailKeys.addAll(address.allKeys()));
         handle.ifPresent(found -> handles.add(found.text()));
         if (email.isEmpty() && handle.isEmpty()) {
             unreadable.add(name);

@@ -1,6 +1,5 @@
 package com.rechain.dao.user.operator;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -12,6 +11,7 @@ import com.rechain.dao.user.operator.OperatorOutcome.NamedByConfiguration;
 import com.rechain.dao.user.operator.OperatorOutcome.NotAllowed;
 import com.rechain.dao.user.operator.OperatorOutcome.TooManyOperators;
 import com.rechain.dao.user.operator.OperatorOutcome.UnknownUser;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
@@ -22,7 +22,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -62,9 +61,7 @@ public class OperatorResource {
     @APIResponseSchema(OperatorList.class)
     public Response list() {
         access.require();
-        return Response.ok(new OperatorList(operators.list()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .build();
+        return NoStoreResponses.okPrivate(new OperatorList(operators.list()));
     }
 
     @PUT

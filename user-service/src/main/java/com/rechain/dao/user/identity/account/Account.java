@@ -29,13 +29,11 @@ public class Account {
 
     @Id private UUID id;
 
-    @Column(name = "handle")
     private String handle;
 
     @Column(name = "display_name")
     private String displayName;
 
-    @Column(name = "email")
     private String email;
 
     @Column(name = "email_key")
@@ -44,13 +42,11 @@ public class Account {
     @Column(name = "email_verified_at")
     private @Nullable Instant emailVerifiedAt;
 
-    @Column(name = "locale")
     private @Nullable String locale;
 
     @Column(name = "time_zone")
     private @Nullable String timeZone;
 
-    @Column(name = "avatar")
     private @Nullable String avatar;
 
     /** Set only for a member without an email address: the space that manages the account. */
@@ -70,11 +66,9 @@ public class Account {
     @Column(name = "notification_address")
     private @Nullable String notificationAddress;
 
-    @Column(name = "statement")
     private @Nullable String statement;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "status")
     private AccountStatus status;
 
     @Column(name = "created_at")
@@ -83,9 +77,7 @@ public class Account {
     @Column(name = "updated_at")
     private Instant updatedAt;
 
-    @Version
-    @Column(name = "version")
-    private long version;
+    @Version private long version;
 
     /** For Hibernate only. */
     protected Account() {}

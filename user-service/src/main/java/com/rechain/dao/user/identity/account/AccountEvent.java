@@ -7,15 +7,17 @@ import org.jspecify.annotations.Nullable;
 /** The events about accounts that other services receive. */
 sealed interface AccountEvent {
     /** The event's type, including its version. */
-    String type();
+    default String type() {
+        return switch (this) {
+            case Registered _ -> "user.registered.v1";
+            case Updated _ -> "user.updated.v1";
+            case Suspended _ -> "user.suspended.v1";
+            case Restored _ -> "user.restored.v1";
+        };
+    }
 
     record Registered(UUID userId, String handle, String displayName, Instant registeredAt)
-            implements AccountEvent {
-        @Override
-        public String type() {
-            return "user.registered.v1";
-        }
-    }
+            implements AccountEvent {}
 
     /**
      * The names or the picture of a person have changed.
@@ -28,24 +30,9 @@ sealed interface AccountEvent {
             String displayName,
             @Nullable String avatar,
             Instant updatedAt)
-            implements AccountEvent {
-        @Override
-        public String type() {
-            return "user.updated.v1";
-        }
-    }
+            implements AccountEvent {}
 
-    record Suspended(UUID userId, String reason, Instant suspendedAt) implements AccountEvent {
-        @Override
-        public String type() {
-            return "user.suspended.v1";
-        }
-    }
+    record Suspended(UUID userId, String reason, Instant suspendedAt) implements AccountEvent {}
 
-    record Restored(UUID userId, Instant restoredAt) implements AccountEvent {
-        @Override
-        public String type() {
-            return "user.restored.v1";
-        }
-    }
+    record Restored(UUID userId, Instant restoredAt) implements AccountEvent {}
 }

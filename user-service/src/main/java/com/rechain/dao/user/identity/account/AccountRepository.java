@@ -4,7 +4,6 @@ import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 
 /** Stores accounts in the primary database. */
@@ -44,12 +43,12 @@ class AccountRepository implements PanacheRepositoryBase<Account, UUID> {
         return find("emailKey", emailKey).firstResultOptional();
     }
 
-    List<Account> withEmailKeys(Set<String> emailKeys) {
+    List<Account> withEmailKeys(List<String> emailKeys) {
         return list("emailKey in ?1", emailKeys);
     }
 
     /** The ids of the accounts with one of these normalized email addresses. Loads no entity. */
-    List<UUID> idsWithEmailKeys(Set<String> emailKeys) {
+    List<UUID> idsWithEmailKeys(List<String> emailKeys) {
         return getEntityManager()
                 .createQuery("select a.id from Account a where a.emailKey in ?1", UUID.class)
                 .setParameter(1, emailKeys)

@@ -7,6 +7,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.CloseOutcome.Blocked;
 import com.rechain.dao.user.identity.account.CloseOutcome.Closed;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
+import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.account.lookup.PublicAccountView;
 import com.rechain.dao.user.shared.picture.UsedPictures;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, changes, suspends and closes accounts. Each change commits together with its event. */
@@ -78,8 +78,7 @@ public class AccountService {
             Handle handle, String displayName, @Nullable String locale) {
         Instant now = clock.instant();
         UUID id = Ids.next();
-        EmailAddress placeholderEmail =
-                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
         NewAccount registered = new NewAccount(handle, placeholderEmail, displayName, locale);
         return persistAndAnnounce(Account.registerClaimant(id, registered, now), now);
     }
@@ -99,10 +98,17 @@ public class AccountService {
      */
     @Transactional(TxType.SUPPORTS) // a transaction would send four statements instead of one
     public Optional<AccountView> findByEmail(EmailAddress email) {
-        return Stream.concat(Stream.of(email.key()), email.otherKeys().stream())
+        return email.allKeys().stream()
                 .flatMap(key -> accounts.findByEmailKey(key).stream())
                 .findFirst()
                 .map(Account::view);
+    }
+
+    /** The active account that has confirmed the email address. */
+    public Optional<AccountView> findByConfirmedEmail(EmailAddress email) {
+        return findByEmail(email)
+                .filter(found -> found.status() == AccountStatus.ACTIVE)
+                .filter(found -> found.emailVerifiedAt() != null);
     }
 
     /**
@@ -135,6 +141,7 @@ public class AccountService {
                 .flatMap(EmailAddress::parse);
     }
 
+    /** The account with this id, read from the primary. */
     @Transactional
     public Optional<AccountView> find(UUID id) {
         return accounts.findByIdOptional(id).map(Account::view);

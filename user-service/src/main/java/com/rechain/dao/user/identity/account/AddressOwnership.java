@@ -8,9 +8,7 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -33,6 +31,10 @@ public class AddressOwnership {
         this.clock = clock;
     }
 
+    static EmailAddress placeholderFor(UUID accountId) {
+        return EmailAddress.parse(accountId + NO_MAILBOX).orElseThrow();
+    }
+
     /** Whether this is a real email address and not a placeholder. */
     public static boolean isMailbox(String address) {
         return !address.endsWith(NO_MAILBOX);
@@ -44,7 +46,7 @@ public class AddressOwnership {
      */
     @Transactional(TxType.MANDATORY)
     public boolean isOnlyClaimed(EmailAddress address, Handle newHandle) {
-        List<Account> holders = accounts.withEmailKeys(keys(address));
+        List<Account> holders = accounts.withEmailKeys(address.allKeys());
         return !holders.isEmpty()
                 && holders.stream().noneMatch(Account::hasConfirmedAddress)
                 && holders.stream()
@@ -57,7 +59,7 @@ public class AddressOwnership {
      */
     @Transactional(TxType.MANDATORY)
     public boolean isTaken(UUID accountId, EmailAddress address) {
-        Set<String> keys = keys(address);
+        List<String> keys = address.allKeys();
         Stream.concat(Stream.of(accountId), accounts.idsWithEmailKeys(keys).stream())
                 .distinct()
                 .sorted() // every transaction locks in this order, so that two cannot deadlock
@@ -72,21 +74,15 @@ public class AddressOwnership {
     @Transactional(TxType.MANDATORY)
     public void assign(UUID accountId, EmailAddress address) {
         Instant now = clock.instant();
-        others(accountId, keys(address)).forEach(other -> other.loseAddress(now));
+        others(accountId, address.allKeys()).forEach(other -> other.loseAddress(now));
         accounts.flush(); // the address must be free before it is given
         accounts.findById(accountId).confirmAddress(address, now);
         accounts.flush();
         listener.confirmed(accountId, address);
     }
 
-    private Stream<Account> others(UUID accountId, Set<String> keys) {
+    private Stream<Account> others(UUID accountId, List<String> keys) {
         return accounts.withEmailKeys(keys).stream()
                 .filter(holder -> !holder.view().id().equals(accountId));
-    }
-
-    private static Set<String> keys(EmailAddress address) {
-        Set<String> keys = new HashSet<>(address.otherKeys());
-        keys.add(address.key());
-        return keys;
     }
 }

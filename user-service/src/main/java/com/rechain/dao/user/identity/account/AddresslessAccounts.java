@@ -40,8 +40,7 @@ public class AddresslessAccounts {
                                 + Long.toString(
                                         ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
                                         Character.MAX_RADIX));
-        EmailAddress placeholderEmail =
-                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
         Instant now = clock.instant();
         Account account =
                 Account.addressless(

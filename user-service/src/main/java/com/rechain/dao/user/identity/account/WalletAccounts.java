@@ -68,8 +68,7 @@ public class WalletAccounts {
             return known.view();
         }
         Instant now = clock.instant();
-        EmailAddress placeholderEmail =
-                EmailAddress.parse(id + AddressOwnership.NO_MAILBOX).orElseThrow();
+        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
         NewAccount newAccount =
                 new NewAccount(handleFor(address), placeholderEmail, address.checksummed(), locale);
         Account account = known == null ? Account.register(id, newAccount, now) : known;

@@ -9,7 +9,6 @@ import com.rechain.dao.user.identity.address.ConfirmationOutcome.Throttled;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -39,13 +38,7 @@ public class AddressConfirmation {
     /** Requests the mail for a new account, in the current transaction. */
     @Transactional(TxType.MANDATORY)
     public void request(AccountView account) {
-        links.create(
-                LinkKind.CONFIRM_ADDRESS,
-                account.id(),
-                account.email(),
-                null,
-                VALID_FOR,
-                AccountPlaceholders.of(account));
+        links.create(LinkKind.CONFIRM_ADDRESS, account, account.email(), VALID_FOR);
     }
 
     /**

@@ -9,12 +9,12 @@ import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.link.action.LinkOutcome;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -53,13 +53,7 @@ class NotificationAddresses {
     void request(UUID id, EmailAddress wanted) {
         lock(id).ifPresent(account -> {
             links.revoke(id, Set.of(LinkKind.CONFIRM_ADDRESS));
-            links.create(
-                    LinkKind.CONFIRM_ADDRESS,
-                    id,
-                    wanted.text(),
-                    null,
-                    VALID_FOR,
-                    AccountPlaceholders.of(account));
+            links.create(LinkKind.CONFIRM_ADDRESS, account, wanted.text(), VALID_FOR);
         });
     }
 
@@ -87,11 +81,8 @@ class NotificationAddresses {
             wallets.setNotificationAddress(account.id(), address);
             account.noticeAddress()
                     .ifPresent(old ->
-                            mails.request(
-                                    MailNotice.ADDRESS_CHANGED,
-                                    old,
-                                    account.id(),
-                                    AccountPlaceholders.of(account)));
+                            mails.requestNotice(
+                                    MailNotice.ADDRESS_CHANGED, account, old, Map.of()));
             log.addressChanged(account.id());
         }
     }

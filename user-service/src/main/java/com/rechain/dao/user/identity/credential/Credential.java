@@ -25,16 +25,12 @@ class Credential {
     private UUID accountId;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "kind")
     private CredentialKind kind;
 
-    @Column(name = "issuer")
     private String issuer;
 
-    @Column(name = "subject")
     private String subject;
 
-    @Column(name = "secret")
     private String secret;
 
     @Column(name = "created_at")
@@ -43,9 +39,7 @@ class Credential {
     @Column(name = "updated_at")
     private Instant updatedAt;
 
-    @Version
-    @Column(name = "version")
-    private long version;
+    @Version private long version;
 
     /** For Hibernate only. */
     protected Credential() {}

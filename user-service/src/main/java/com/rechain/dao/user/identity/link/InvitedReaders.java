@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the recipients of a batch of invitation mails, in two queries. */
 @ApplicationScoped
@@ -92,9 +91,7 @@ class InvitedReaders {
     /** All spellings of the link's email address. */
     private static List<String> keys(MailLink link) {
         return EmailAddress.parse(link.address())
-                .map(address ->
-                        Stream.concat(Stream.of(address.key()), address.otherKeys().stream())
-                                .toList())
+                .map(EmailAddress::allKeys)
                 .orElseGet(() -> List.of(link.address()));
     }
 

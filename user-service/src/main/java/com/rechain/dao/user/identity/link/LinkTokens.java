@@ -3,11 +3,11 @@ package com.rechain.dao.user.identity.link;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.runtime.InternalConfig;
 import com.rechain.dao.user.identity.password.HmacSha256;
+import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -100,8 +100,6 @@ public class LinkTokens {
     }
 
     private static String randomSecret() {
-        byte[] random = new byte[2 * HALF_TOKEN_BYTES];
-        new SecureRandom().nextBytes(random);
-        return HexFormat.of().formatHex(random);
+        return HexFormat.of().formatHex(RandomBytes.next(2 * HALF_TOKEN_BYTES));
     }
 }

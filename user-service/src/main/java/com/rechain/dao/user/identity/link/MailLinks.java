@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.link;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.mail.MailRequested;
 import com.rechain.dao.user.identity.mail.Mails;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,34 +34,12 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
         this.clock = clock;
     }
 
-    /** Creates a link and requests its mail, in the current transaction. */
+    /** Creates a link and requests its mail to {@code address}, in the current transaction. */
     @Transactional(TxType.MANDATORY)
-    public MailLink create(
-            LinkKind kind,
-            @Nullable UUID accountId,
-            String address,
-            @Nullable UUID subjectId,
-            Duration validFor) {
-        return create(kind, accountId, address, subjectId, validFor, Map.of());
-    }
-
-    /**
-     * Creates a link and requests its mail, in the current transaction.
-     *
-     * @param values the values for the mail template, such as {@code handle}
-     */
-    @Transactional(TxType.MANDATORY)
-    public MailLink create(
-            LinkKind kind,
-            @Nullable UUID accountId,
-            String address,
-            @Nullable UUID subjectId,
-            Duration validFor,
-            Map<String, String> values) {
-        MailLink link = link(kind, accountId, address, subjectId, validFor);
+    public void create(LinkKind kind, AccountView account, String address, Duration validFor) {
+        MailLink link = link(kind, account.id(), address, null, validFor);
         rows.insert(link, null);
-        requestMail(link, mails.locale(link.accountId()), values);
-        return link;
+        requestMail(link, mails.locale(account.id()), account.mailValues());
     }
 
     /** Creates a link for inclusion in another mail, in the current transaction. Sends nothing. */
@@ -103,19 +82,15 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
      * notification-service does not send it.
      */
     @Transactional(TxType.MANDATORY)
-    public void createRevoked(
-            LinkKind kind, String address, Duration validFor, Map<String, String> values) {
+    public void createRevoked(LinkKind kind, String address, Duration validFor) {
         MailLink link = link(kind, null, address, null, validFor);
         rows.insert(link, link.createdAt());
-        requestMail(link, mails.locale(link.accountId()), values);
+        requestMail(link, mails.locale(null), Map.of("handle", "", "displayName", ""));
     }
 
     /** The link with this token, if it can still be used. Changes nothing. */
     public Optional<MailLink> open(String token) {
-        Instant now = clock.instant();
-        return find(token)
-                .filter(stored -> stored.stateAt(now) == LinkState.OPEN)
-                .map(StoredLink::link);
+        return findInState(token, LinkState.OPEN);
     }
 
     /**
@@ -137,10 +112,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
 
     /** The link with this token, if it was used. */
     public Optional<MailLink> used(String token) {
-        Instant now = clock.instant();
-        return find(token)
-                .filter(stored -> stored.stateAt(now) == LinkState.USED)
-                .map(StoredLink::link);
+        return findInState(token, LinkState.USED);
     }
 
     /** The state of the link with this token; empty if there is none. */
@@ -196,6 +168,11 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     @Override
     public void transfer(UUID from, UUID to) {
         rows.transfer(from, to);
+    }
+
+    private Optional<MailLink> findInState(String token, LinkState state) {
+        Instant now = clock.instant();
+        return find(token).filter(stored -> stored.stateAt(now) == state).map(StoredLink::link);
     }
 
     private Optional<StoredLink> find(String token) {

@@ -2,11 +2,13 @@ package com.rechain.dao.user.identity.mail;
 
 import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.contact.Contacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -29,6 +31,15 @@ public class Mails {
         this.outbox = outbox;
         this.contacts = contacts;
         this.clock = clock;
+    }
+
+    /** Requests a mail without a link, with the {@link AccountView#mailValues} and {@code more}. */
+    @Transactional(TxType.MANDATORY)
+    public void requestNotice(
+            MailNotice notice, AccountView account, String address, Map<String, String> more) {
+        Map<String, String> values = new HashMap<>(account.mailValues());
+        values.putAll(more);
+        request(notice, address, account.id(), values);
     }
 
     /**

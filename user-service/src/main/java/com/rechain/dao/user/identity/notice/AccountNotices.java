@@ -1,13 +1,11 @@
 package com.rechain.dao.user.identity.notice;
 
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
@@ -31,12 +29,7 @@ public class AccountNotices {
     public void send(UUID accountId, MailNotice notice, Map<String, String> values) {
         accounts.findActive(accountId)
                 .filter(account -> account.emailVerifiedAt() != null)
-                .ifPresent(account -> send(account, notice, values));
-    }
-
-    private void send(AccountView account, MailNotice notice, Map<String, String> values) {
-        Map<String, String> placeholders = new HashMap<>(AccountPlaceholders.of(account));
-        placeholders.putAll(values);
-        mails.request(notice, account.email(), account.id(), placeholders);
+                .ifPresent(
+                        account -> mails.requestNotice(notice, account, account.email(), values));
     }
 }

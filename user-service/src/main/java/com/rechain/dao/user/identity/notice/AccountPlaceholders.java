@@ -17,16 +17,6 @@ public class AccountPlaceholders {
         this.accounts = accounts;
     }
 
-    /** The placeholder values for a mail to the owner of {@code account}. */
-    public static Map<String, String> of(AccountView account) {
-        Map<String, String> placeholders = new HashMap<>();
-        placeholders.put("handle", account.handle());
-        placeholders.put("displayName", account.displayName());
-        Optional.ofNullable(account.timeZone())
-                .ifPresent(zone -> placeholders.put("timeZone", zone));
-        return placeholders;
-    }
-
     /** The placeholder values for the page of {@code link}. */
     public Map<String, String> of(MailLink link) {
         Optional<AccountView> account =

@@ -104,6 +104,7 @@ class Passkeys {
 
     /**
      * Registers a passkey that was created with {@link #options}.
+     *
      * @throws HashPoolFullException if the recovery codes cannot be hashed because of overload
      */
     AddPasskeyOutcome add(UUID accountId, AddPasskeyRequest request) {

@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.password;
 
+import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
 import java.util.Optional;
@@ -23,7 +23,6 @@ public class PasswordHasher {
     private final Argon2Parameters parameters;
     private final Argon2Engine engine;
     private final Optional<HmacSha256> pepper;
-    private final SecureRandom random = new SecureRandom();
     private final PasswordHash dummy;
 
     PasswordHasher(HashPool pool, PasswordConfig config) {
@@ -31,7 +30,11 @@ public class PasswordHasher {
         parameters = Argon2Parameters.of(config);
         engine = Argon2Engine.best(config.nativeLibrary());
         pepper = config.pepper().map(HmacSha256::withKey);
-        dummy = new PasswordHash(parameters, newSalt(), new byte[Argon2Engine.HASH_LENGTH]);
+        dummy =
+                new PasswordHash(
+                        parameters,
+                        RandomBytes.next(SALT_LENGTH),
+                        new byte[Argon2Engine.HASH_LENGTH]);
         LOG.infof("Hashing passwords with the %s engine and %s", engine.name(), parameters);
     }
 
@@ -41,7 +44,7 @@ public class PasswordHasher {
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
     public PasswordHash hash(String password) {
-        byte[] salt = newSalt();
+        byte[] salt = RandomBytes.next(SALT_LENGTH);
         byte[] hash = pool.run(() -> engine.hash(bytes(password), salt, parameters));
         return new PasswordHash(parameters, salt, hash);
     }
@@ -77,11 +80,5 @@ public class PasswordHasher {
     private byte[] bytes(String password) {
         byte[] text = Normalizer.normalize(password, Form.NFKC).getBytes(StandardCharsets.UTF_8);
         return pepper.map(key -> key.of(text)).orElse(text);
-    }
-
-    private byte[] newSalt() {
-        byte[] salt = new byte[SALT_LENGTH];
-        random.nextBytes(salt);
-        return salt;
     }
 }

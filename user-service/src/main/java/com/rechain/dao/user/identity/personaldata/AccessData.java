@@ -48,16 +48,11 @@ class AccessData implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        document.list("sessions", sessions(personId));
-        document.list("programTokens", tokens(personId));
-    }
-
-    private static PageQuery<SignIn> sessions(UUID personId) {
-        return PageQuery.byId(SESSIONS, personId, SignIn::id, AccessData::signIn);
-    }
-
-    private static PageQuery<ProgramToken> tokens(UUID personId) {
-        return PageQuery.byId(TOKENS, personId, ProgramToken::id, AccessData::token);
+        document.list(
+                "sessions", PageQuery.byId(SESSIONS, personId, SignIn::id, AccessData::signIn));
+        document.list(
+                "programTokens",
+                PageQuery.byId(TOKENS, personId, ProgramToken::id, AccessData::token));
     }
 
     private static SignIn signIn(ResultSet row) throws SQLException {

@@ -53,11 +53,8 @@ class AccountData implements PersonalData {
                 document.value("sharedAddress", contact.address());
             }
         }
-        document.list("mailedLinks", links(personId));
-    }
-
-    private static PageQuery<MailedLink> links(UUID personId) {
-        return PageQuery.byId(LINKS, personId, MailedLink::id, AccountData::link);
+        document.list(
+                "mailedLinks", PageQuery.byId(LINKS, personId, MailedLink::id, AccountData::link));
     }
 
     private static MailedLink link(ResultSet row) throws SQLException {

@@ -53,8 +53,12 @@ class SignInData implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        document.list("identities", identities(personId));
-        document.list("passkeys", passkeys(personId));
+        document.list(
+                "identities",
+                PageQuery.byId(IDENTITIES, personId, Identity::id, SignInData::identity));
+        document.list(
+                "passkeys",
+                PageQuery.byId(PASSKEYS, personId, OwnPasskey::id, SignInData::passkey));
         document.value(
                 "authenticatorAppSince",
                 document.read(connection ->
@@ -68,14 +72,6 @@ class SignInData implements PersonalData {
                 "recoveryCodes",
                 document.read(connection ->
                         Sql.of(CODES).with(personId).list(connection, SignInData::code)));
-    }
-
-    private static PageQuery<Identity> identities(UUID personId) {
-        return PageQuery.byId(IDENTITIES, personId, Identity::id, SignInData::identity);
-    }
-
-    private static PageQuery<OwnPasskey> passkeys(UUID personId) {
-        return PageQuery.byId(PASSKEYS, personId, OwnPasskey::id, SignInData::passkey);
     }
 
     private static Identity identity(ResultSet row) throws SQLException {

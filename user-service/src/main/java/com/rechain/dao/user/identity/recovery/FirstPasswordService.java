@@ -6,7 +6,6 @@ import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.identity.password.PasswordHasher;
 import com.rechain.dao.user.identity.password.policy.PasswordFlaw;
@@ -17,7 +16,7 @@ import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -59,10 +58,7 @@ class FirstPasswordService {
     /** Saves the password. Returns a problem if it is refused, and empty on success. */
     Optional<Problem> choose(UUID accountId, String password) {
         AccountView account = accounts.find(accountId).orElseThrow();
-        Optional<PasswordFlaw> flaw =
-                policy.flawOf(
-                        password,
-                        List.of(account.email(), account.handle(), account.displayName()));
+        Optional<PasswordFlaw> flaw = policy.flawOf(password, account.ownNames());
         if (flaw.isPresent()) {
             return flaw.map(found -> found.problem("newPassword"));
         }
@@ -83,11 +79,7 @@ class FirstPasswordService {
         credentials.create(account.id(), hash);
         if (account.emailVerifiedAt() != null
                 && clock.instant().isAfter(account.createdAt().plus(NEW_ACCOUNT_AGE))) {
-            mails.request(
-                    MailNotice.PASSWORD_CHANGED,
-                    account.email(),
-                    account.id(),
-                    AccountPlaceholders.of(account));
+            mails.requestNotice(MailNotice.PASSWORD_CHANGED, account, account.email(), Map.of());
         }
         return true;
     }

@@ -1,13 +1,11 @@
 package com.rechain.dao.user.identity.recovery;
 
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.InvitationResender;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -15,14 +13,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /** Mails password reset links. */
 @ApplicationScoped
 public class PasswordResets {
     private static final Duration VALID_FOR = Duration.ofHours(1);
-    private static final Map<String, String> NO_NAMES = Map.of("handle", "", "displayName", "");
 
     private final AccountService accounts;
     private final MailLinks links;
@@ -50,10 +46,7 @@ public class PasswordResets {
     public Optional<Duration> request(EmailAddress email, Client client) {
         Optional<Duration> delay = throttle.countMail(email, client);
         if (delay.isEmpty()) {
-            Optional<AccountView> account =
-                    accounts.findByEmail(email)
-                            .filter(found -> found.status() == AccountStatus.ACTIVE)
-                            .filter(found -> found.emailVerifiedAt() != null);
+            Optional<AccountView> account = accounts.findByConfirmedEmail(email);
             QuarkusTransaction.requiringNew()
                     .run(() -> {
                         invitations.resendTo(email);
@@ -66,16 +59,10 @@ public class PasswordResets {
     /** Mails a reset link to the account's email address, in the current transaction. */
     @Transactional(TxType.MANDATORY)
     public void request(AccountView account) {
-        links.create(
-                LinkKind.RESET_PASSWORD,
-                account.id(),
-                account.email(),
-                null,
-                VALID_FOR,
-                AccountPlaceholders.of(account));
+        links.create(LinkKind.RESET_PASSWORD, account, account.email(), VALID_FOR);
     }
 
     private void createDecoyLink(EmailAddress email) {
-        links.createRevoked(LinkKind.RESET_PASSWORD, email.text(), VALID_FOR, NO_NAMES);
+        links.createRevoked(LinkKind.RESET_PASSWORD, email.text(), VALID_FOR);
     }
 }

@@ -111,7 +111,7 @@ public class ResetPasswordAction implements LinkAction {
                             .with("Choose a new password.")
                             .because("password", "required", "must not be null"));
         }
-        Optional<PasswordFlaw> flaw = policy.flawOf(password, names(account.get()));
+        Optional<PasswordFlaw> flaw = policy.flawOf(password, account.get().ownNames());
         if (flaw.isPresent()) {
             return new Refused(flaw.get().problem("password"));
         }
@@ -137,15 +137,7 @@ public class ResetPasswordAction implements LinkAction {
         sessions.endAll(account.id(), null, EndReason.PASSWORD_CHANGED);
         programTokens.revokeAll(account.id());
         links.revoke(account.id(), Set.of(LinkKind.RESET_PASSWORD, LinkKind.CHANGE_ADDRESS));
-        mails.request(
-                MailNotice.PASSWORD_CHANGED,
-                account.email(),
-                account.id(),
-                AccountPlaceholders.of(account));
+        mails.requestNotice(MailNotice.PASSWORD_CHANGED, account, account.email(), Map.of());
         return true;
-    }
-
-    private static List<String> names(AccountView account) {
-        return List.of(account.email(), account.handle(), account.displayName());
     }
 }

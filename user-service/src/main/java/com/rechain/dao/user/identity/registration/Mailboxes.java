@@ -4,7 +4,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -15,7 +14,7 @@ import java.util.Set;
 class Mailboxes {
     // Locks the row: if both spellings are registered at the same time, only one commits.
     private static final String LOCK_OTHER_SPELLINGS =
-            "SELECT id FROM account WHERE email_key IN (%s) LIMIT 1 FOR UPDATE";
+            "SELECT id FROM account WHERE email_key IN %s LIMIT 1 FOR UPDATE";
 
     private final Primary primary;
 
@@ -30,10 +29,7 @@ class Mailboxes {
             return false;
         }
         Sql others =
-                Sql.of(
-                        LOCK_OTHER_SPELLINGS.formatted(
-                                String.join(", ", Collections.nCopies(keys.size(), "?"))));
-        keys.forEach(others::with);
+                Sql.of(LOCK_OTHER_SPELLINGS.formatted(Sql.marks(keys.size()))).with(keys.toArray());
         return primary.call(c -> others.first(c, _ -> true)).isPresent();
     }
 }

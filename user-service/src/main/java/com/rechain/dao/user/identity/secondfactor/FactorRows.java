@@ -1,6 +1,5 @@
 package com.rechain.dao.user.identity.secondfactor;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,10 +38,8 @@ class FactorRows {
 
     /** The ids of the passkeys, which are also a way to sign in without a password. */
     List<UUID> passkeys(UUID accountId) {
-        return primary.call(c ->
-                Sql.of("SELECT id FROM passkey WHERE account_id = ?")
-                        .with(accountId)
-                        .list(c, row -> Columns.id(row, "id")));
+        return primary.call(
+                c -> Sql.of("SELECT id FROM passkey WHERE account_id = ?").with(accountId).ids(c));
     }
 
     /** Locks the account's row until the transaction ends; false if it is not active. */

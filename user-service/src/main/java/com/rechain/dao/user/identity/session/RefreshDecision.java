@@ -56,6 +56,6 @@ sealed interface RefreshDecision {
             TokenState token, Client client, Instant now, Duration grace) {
         return token.rotatedAt() != null
                 && now.isBefore(token.rotatedAt().plus(grace))
-                && client.looksLike(token.lastClient());
+                && client.equals(token.lastClient());
     }
 }

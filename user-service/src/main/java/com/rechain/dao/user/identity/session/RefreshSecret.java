@@ -1,8 +1,8 @@
 package com.rechain.dao.user.identity.session;
 
 import com.rechain.dao.tally.json.Sha256;
+import com.rechain.dao.user.shared.security.RandomBytes;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -10,12 +10,10 @@ import java.util.regex.Pattern;
 /** The text of a refresh token: 256 random bits. */
 public record RefreshSecret(String text) {
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{43}");
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int RANDOM_BYTES = 32;
 
     static RefreshSecret make() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        RANDOM.nextBytes(bytes);
+        byte[] bytes = RandomBytes.next(RANDOM_BYTES);
         return new RefreshSecret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
     }
 

@@ -21,7 +21,6 @@ class RefreshToken {
     @Column(name = "session_id")
     private UUID sessionId;
 
-    @Column(name = "generation")
     private long generation;
 
     @Column(name = "issued_at")

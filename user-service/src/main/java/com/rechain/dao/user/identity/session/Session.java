@@ -27,11 +27,9 @@ class Session {
     @Column(name = "user_agent")
     private String userAgent;
 
-    @Column(name = "address")
     private String address;
 
     /** The sequence number of the session's newest refresh token, from 1. */
-    @Column(name = "generation")
     private long generation;
 
     @Column(name = "created_at")

@@ -3,16 +3,9 @@ package com.rechain.dao.user.identity.twostep;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
-import com.rechain.dao.user.identity.session.OpenedSession;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Expired;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Refused;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.SignedIn;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Throttled;
 import com.rechain.dao.user.shared.web.Client;
-import com.rechain.dao.user.shared.web.UserProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.validation.Valid;
@@ -24,7 +17,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.time.Duration;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -65,23 +57,6 @@ public class SecondFactorResource {
                             .because("code", "required", "must be sent unless there is another"));
         }
         Client client = Client.of(http);
-        return switch (service.signIn(request, client)) {
-            case SignedIn(OpenedSession session, AccountView account) ->
-                    responses.afterSignIn(session, account, client, headers);
-            case Expired() ->
-                    ProblemResponses.of(
-                            UserProblem.SIGN_IN_EXPIRED.with("Enter your password again."));
-            case Refused() ->
-                    ProblemResponses.of(
-                            UserProblem.INVALID_SECOND_FACTOR.with(
-                                    "Each code works once. If your app's codes are refused again and again, check the"
-                                            + " time of your phone, or use a recovery code."));
-            case Throttled(Duration delay) ->
-                    ProblemResponses.of(
-                            PlatformProblem.TOO_MANY_REQUESTS
-                                    .with(
-                                            "There were too many wrong codes. Wait before you try again.")
-                                    .retryAfter(delay));
-        };
+        return responses.afterAttempt(service.signIn(request, client), client, headers);
     }
 }

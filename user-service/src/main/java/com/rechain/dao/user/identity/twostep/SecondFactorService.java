@@ -1,5 +1,6 @@
 package com.rechain.dao.user.identity.twostep;
 
+import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
@@ -11,13 +12,13 @@ import com.rechain.dao.user.identity.password.HashPoolFullException;
 import com.rechain.dao.user.identity.secondfactor.FactorChanges;
 import com.rechain.dao.user.identity.secondfactor.RecoveryCodes;
 import com.rechain.dao.user.identity.secondfactor.totp.AuthenticatorApps;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Expired;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Refused;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.SignedIn;
-import com.rechain.dao.user.identity.twostep.SecondFactorOutcome.Throttled;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.Map;
@@ -72,10 +73,10 @@ class SecondFactorService {
      * @throws HashPoolFullException if too many passwords are waiting to be hashed; the attempt
      *     does not count
      */
-    SecondFactorOutcome signIn(SecondFactorRequest request, Client client) {
+    SignInOutcome signIn(SecondFactorRequest request, Client client) {
         Optional<SignInTicket> ticket = tickets.open(request.ticket());
         if (ticket.isEmpty()) {
-            return new Expired();
+            return new Refused(UserProblem.SIGN_IN_EXPIRED.with("Enter your password again."));
         }
         // Attempts are counted by email address, so use a synthetic one that no account has.
         EmailAddress throttleKey =
@@ -84,10 +85,13 @@ class SecondFactorService {
         Attempt attempt = throttle.attemptCode(throttleKey, client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
-            return new Throttled(delay.get());
+            return new Refused(
+                    PlatformProblem.TOO_MANY_REQUESTS
+                            .with("There were too many wrong codes. Wait before you try again.")
+                            .retryAfter(delay.get()));
         }
         try {
-            SecondFactorOutcome outcome = check(ticket.get(), request, client);
+            SignInOutcome outcome = check(ticket.get(), request, client);
             if (outcome instanceof SignedIn) {
                 throttle.recordSuccess(attempt);
             }
@@ -98,8 +102,7 @@ class SecondFactorService {
         }
     }
 
-    private SecondFactorOutcome check(
-            SignInTicket ticket, SecondFactorRequest request, Client client) {
+    private SignInOutcome check(SignInTicket ticket, SecondFactorRequest request, Client client) {
         UUID accountId = ticket.accountId();
         Optional<SignedIn> signedIn =
                 proof(ticket, request)
@@ -110,7 +113,10 @@ class SecondFactorService {
                                         .map(account -> new SignedIn(session, account)));
         if (signedIn.isEmpty()) {
             log.secondFactorRefused(accountId, client.address());
-            return new Refused();
+            return new Refused(
+                    UserProblem.INVALID_SECOND_FACTOR.with(
+                            "Each code works once. If your app's codes are refused again and again, check the"
+                                    + " time of your phone, or use a recovery code."));
         }
         return signedIn.get();
     }

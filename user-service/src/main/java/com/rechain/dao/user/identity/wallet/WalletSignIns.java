@@ -13,9 +13,10 @@ import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.login.throttle.CostlyRequestThrottle;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.identity.session.SessionService;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.identity.wallet.SignInMessages.Challenge;
-import com.rechain.dao.user.identity.wallet.WalletSignInOutcome.Refused;
-import com.rechain.dao.user.identity.wallet.WalletSignInOutcome.SignedIn;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -58,10 +59,10 @@ class WalletSignIns {
         this.metrics = metrics;
     }
 
-    WalletSignInOutcome signIn(WalletSignInRequest request, String browserId, Client client) {
+    SignInOutcome signIn(WalletSignInRequest request, String browserId, Client client) {
         byte[] signature = SignatureField.require(request.signature());
         byte[] hash = Signatures.personalHash(request.message());
-        WalletSignInOutcome outcome =
+        SignInOutcome outcome =
                 messages.read(request.message(), browserId)
                         .map(challenge ->
                                 signIn(challenge, hash, signature, request.locale(), client))
@@ -77,7 +78,7 @@ class WalletSignIns {
         return outcome;
     }
 
-    private WalletSignInOutcome signIn(
+    private SignInOutcome signIn(
             Challenge challenge,
             byte[] hash,
             byte[] signature,
@@ -92,7 +93,7 @@ class WalletSignIns {
         if (refusal.isPresent()) {
             return new Refused(refusal.get());
         }
-        Callable<WalletSignInOutcome> open = () -> open(challenge, isContract, locale, client);
+        Callable<SignInOutcome> open = () -> open(challenge, isContract, locale, client);
         try {
             return QuarkusTransaction.requiringNew().call(open);
         } catch (RuntimeException e) {
@@ -120,7 +121,7 @@ class WalletSignIns {
         };
     }
 
-    private WalletSignInOutcome open(
+    private SignInOutcome open(
             Challenge challenge, boolean isContract, @Nullable String locale, Client client) {
         if (!messages.use(challenge)) {
             return closed();
@@ -137,7 +138,7 @@ class WalletSignIns {
                         .formatted(challenge.address(), challenge.chainId()));
     }
 
-    private static WalletSignInOutcome closed() {
+    private static SignInOutcome closed() {
         return new Refused(
                 UserProblem.SIGN_IN_CLOSED.with(
                         "Ask for a new message. Send it back unchanged, within a day, and with its cookie."));

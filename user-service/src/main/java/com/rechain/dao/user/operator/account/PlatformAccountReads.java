@@ -16,7 +16,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -93,13 +92,7 @@ class PlatformAccountReads {
     }
 
     private static List<String> emailKeys(String text) {
-        List<String> keys = new ArrayList<>();
-        EmailAddress.parse(text)
-                .ifPresent(email -> {
-                    keys.add(email.key());
-                    keys.addAll(email.otherKeys());
-                });
-        return keys.isEmpty() ? List.of("") : keys;
+        return EmailAddress.parse(text).map(EmailAddress::allKeys).orElse(List.of(""));
     }
 
     private static PlatformAccountView view(ResultSet row) throws SQLException {

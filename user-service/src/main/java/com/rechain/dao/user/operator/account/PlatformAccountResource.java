@@ -1,6 +1,5 @@
 package com.rechain.dao.user.operator.account;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -13,6 +12,7 @@ import com.rechain.dao.user.operator.account.SuspensionOutcome.Restored;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.Suspended;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.UnknownAccount;
 import com.rechain.dao.user.shared.web.EnumParameters;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
@@ -26,7 +26,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -90,9 +89,7 @@ public class PlatformAccountResource {
                         email,
                         wallet,
                         EnumParameters.of("status", status, AccountStatus.values()));
-        return Response.ok(reads.list(filter, PageLimit.of(limit), cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .build();
+        return NoStoreResponses.okPrivate(reads.list(filter, PageLimit.of(limit), cursor));
     }
 
     @PUT
@@ -130,10 +127,7 @@ public class PlatformAccountResource {
         return switch (outcome) {
             case Suspended(), AlreadySuspended(), Restored() ->
                     reads.find(userId)
-                            .map(account ->
-                                    Response.ok(account)
-                                            .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                            .build())
+                            .map(NoStoreResponses::okPrivate)
                             .orElseGet(() -> ProblemResponses.of(NotFound.user()));
             case IsOperator() ->
                     ProblemResponses.of(

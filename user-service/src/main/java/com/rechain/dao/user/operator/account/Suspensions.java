@@ -6,7 +6,6 @@ import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.operator.Operators;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.AlreadySuspended;
 import com.rechain.dao.user.operator.account.SuspensionOutcome.IsOperator;
@@ -18,7 +17,6 @@ import com.rechain.dao.user.shared.audit.AuditLog;
 import com.rechain.dao.user.shared.audit.AuditLog.Subject;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -93,11 +91,6 @@ public class Suspensions {
     /** Mails the user only at a confirmed address: any other may belong to another person. */
     private void notifyUser(AccountView account, MailNotice notice, Map<String, String> more) {
         account.noticeAddress()
-                .ifPresent(address -> {
-                    Map<String, String> placeholders =
-                            new HashMap<>(AccountPlaceholders.of(account));
-                    placeholders.putAll(more);
-                    mails.request(notice, address, account.id(), placeholders);
-                });
+                .ifPresent(address -> mails.requestNotice(notice, account, address, more));
     }
 }

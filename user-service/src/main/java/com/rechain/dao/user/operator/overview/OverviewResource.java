@@ -1,14 +1,13 @@
 package com.rechain.dao.user.operator.overview;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -39,8 +38,6 @@ public class OverviewResource {
     @APIResponseSchema(OverviewView.class)
     public Response overview() {
         access.require();
-        return Response.ok(reads.read())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .build();
+        return NoStoreResponses.okPrivate(reads.read());
     }
 }

@@ -1,12 +1,12 @@
 package com.rechain.dao.user.operator.space;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
 import com.rechain.dao.user.operator.ReasonRequest;
 import com.rechain.dao.user.shared.text.NameSearch;
+import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.shared.web.NotFound;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -19,7 +19,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -74,9 +73,8 @@ public class PlatformSpaceResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         access.require();
-        return Response.ok(reads.list(NameSearch.of(q), closed, PageLimit.of(limit), cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                .build();
+        return NoStoreResponses.okPrivate(
+                reads.list(NameSearch.of(q), closed, PageLimit.of(limit), cursor));
     }
 
     @GET
@@ -143,10 +141,7 @@ public class PlatformSpaceResource {
 
     private Response currentStateResponse(UUID spaceId) {
         return reads.find(spaceId)
-                .map(space ->
-                        Response.ok(space)
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                .build())
+                .map(NoStoreResponses::okPrivate)
                 .orElseGet(() -> ProblemResponses.of(NotFound.space()));
     }
 }

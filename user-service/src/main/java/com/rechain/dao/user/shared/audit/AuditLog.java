@@ -106,23 +106,17 @@ public class AuditLog {
     }
 
     private static void filter(Sql select, AuditFilter filter) {
-        if (filter.actorId() != null) {
-            select.where("actor_id = ?", filter.actorId());
-        }
-        if (filter.userId() != null) {
-            select.where("account_id = ?", filter.userId());
-        }
-        if (filter.spaceId() != null) {
-            select.where("space_id = ?", filter.spaceId());
-        }
-        if (filter.kind() != null) {
-            select.where("kind = ?", filter.kind());
-        }
-        if (filter.from() != null) {
-            select.where("recorded_at >= ?", filter.from());
-        }
-        if (filter.until() != null) {
-            select.where("recorded_at < ?", filter.until());
+        whereIfSet(select, "actor_id = ?", filter.actorId());
+        whereIfSet(select, "account_id = ?", filter.userId());
+        whereIfSet(select, "space_id = ?", filter.spaceId());
+        whereIfSet(select, "kind = ?", filter.kind());
+        whereIfSet(select, "recorded_at >= ?", filter.from());
+        whereIfSet(select, "recorded_at < ?", filter.until());
+    }
+
+    private static void whereIfSet(Sql select, String condition, @Nullable Object value) {
+        if (value != null) {
+            select.where(condition, value);
         }
     }
 

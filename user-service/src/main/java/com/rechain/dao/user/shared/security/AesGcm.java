@@ -2,7 +2,6 @@ package com.rechain.dao.user.shared.security;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.AEADBadTagException;
@@ -22,7 +21,6 @@ public final class AesGcm {
     private static final int HEADER_LENGTH = 1 + NONCE_LENGTH;
 
     private final SecretKeySpec key;
-    private final SecureRandom random = new SecureRandom();
 
     /**
      * @param key 32 random bytes
@@ -32,8 +30,7 @@ public final class AesGcm {
     }
 
     public byte[] encrypt(String name, byte[] plain) {
-        byte[] nonce = new byte[NONCE_LENGTH];
-        random.nextBytes(nonce);
+        byte[] nonce = RandomBytes.next(NONCE_LENGTH);
         try {
             byte[] sealed = cipher(Cipher.ENCRYPT_MODE, name, nonce).doFinal(plain);
             byte[] stored = new byte[HEADER_LENGTH + sealed.length];

@@ -21,11 +21,6 @@ public record Client(String address, String userAgent) {
                 printable(request.getHeader("User-Agent"), MAX_USER_AGENT_LENGTH));
     }
 
-    /** Whether {@code other} has the same IP address and user agent. */
-    public boolean looksLike(Client other) {
-        return equals(other);
-    }
-
     private static String printable(@Nullable String text, int length) {
         if (text == null) {
             return "";

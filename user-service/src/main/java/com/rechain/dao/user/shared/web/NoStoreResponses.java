@@ -1,5 +1,6 @@
 package com.rechain.dao.user.shared.web;
 
+import com.rechain.dao.platform.http.Caching;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
@@ -9,5 +10,10 @@ public final class NoStoreResponses {
 
     public static Response ok(Object body) {
         return Response.ok(body).header(HttpHeaders.CACHE_CONTROL, "no-store").build();
+    }
+
+    /** Like {@link #ok}, and also marks the response as {@code private}. */
+    public static Response okPrivate(Object body) {
+        return Response.ok(body).header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
+import com.rechain.dao.user.shared.text.TextLanguages;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
@@ -17,8 +18,8 @@ class ArchiveReadmeTest {
 
     @Test
     void everyLanguageExplainsEveryFile() {
-        assertThat(ArchiveReadme.languages()).hasSize(5);
-        for (Locale language : ArchiveReadme.languages()) {
+        assertThat(TextLanguages.ALL).hasSize(5);
+        for (Locale language : TextLanguages.ALL) {
             String text = ArchiveReadme.of(account(language.toLanguageTag()), null, NOW);
 
             assertThat(text)

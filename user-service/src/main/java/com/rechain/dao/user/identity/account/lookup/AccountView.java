@@ -5,6 +5,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.user.shared.picture.PictureKey;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -49,5 +52,21 @@ public record AccountView(
         return emailVerifiedAt == null
                 ? Optional.empty()
                 : EmailAddress.parse(email).map(EmailAddress::mailbox);
+    }
+
+    /** The values for the templates of mails to this account. */
+    public Map<String, String> mailValues() {
+        Map<String, String> values = new HashMap<>();
+        values.put("handle", handle);
+        values.put("displayName", displayName);
+        if (timeZone != null) {
+            values.put("timeZone", timeZone);
+        }
+        return values;
+    }
+
+    /** The email address, handle and name, from which a password must not be built. */
+    public List<String> ownNames() {
+        return List.of(email, handle, displayName);
     }
 }

@@ -14,7 +14,6 @@ import com.rechain.dao.user.identity.login.password.PasswordVerdict.Right;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict.Throttled;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict.Wrong;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -69,13 +68,7 @@ public class AddressChanges {
         QuarkusTransaction.requiringNew()
                 .run(() -> {
                     links.revoke(account.id(), Set.of(LinkKind.CHANGE_ADDRESS));
-                    links.create(
-                            LinkKind.CHANGE_ADDRESS,
-                            account.id(),
-                            wanted.text(),
-                            null,
-                            VALID_FOR,
-                            AccountPlaceholders.of(account));
+                    links.create(LinkKind.CHANGE_ADDRESS, account, wanted.text(), VALID_FOR);
                 });
         return new Requested();
     }

@@ -86,19 +86,12 @@ public class ChangeAddressAction implements LinkAction {
     }
 
     private void notifyBothAddresses(AccountView before, EmailAddress address) {
-        Map<String, String> placeholders = AccountPlaceholders.of(before);
-        mails.request(MailNotice.ADDRESS_CHANGED, address.text(), before.id(), placeholders);
+        mails.requestNotice(MailNotice.ADDRESS_CHANGED, before, address.text(), Map.of());
         if (before.emailVerifiedAt() != null) {
-            links.create(
-                    LinkKind.UNDO_ADDRESS_CHANGE,
-                    before.id(),
-                    before.email(),
-                    null,
-                    UNDO_WITHIN,
-                    placeholders);
+            links.create(LinkKind.UNDO_ADDRESS_CHANGE, before, before.email(), UNDO_WITHIN);
         } else if (AddressOwnership.isMailbox(before.email())) {
             // No undo link: the unconfirmed old address may belong to another person.
-            mails.request(MailNotice.ADDRESS_CHANGED, before.email(), before.id(), placeholders);
+            mails.requestNotice(MailNotice.ADDRESS_CHANGED, before, before.email(), Map.of());
         }
     }
 }

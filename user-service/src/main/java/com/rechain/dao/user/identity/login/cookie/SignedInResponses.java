@@ -1,8 +1,13 @@
 package com.rechain.dao.user.identity.login.cookie;
 
+import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.OpenedSession;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.identity.token.AccessTokens;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,6 +29,15 @@ public class SignedInResponses {
         this.cookie = cookie;
         this.devices = devices;
         this.writes = writes;
+    }
+
+    /** The response to an attempt to sign in: that of {@link #afterSignIn}, or the problem. */
+    public Response afterAttempt(SignInOutcome outcome, Client client, HttpHeaders headers) {
+        return switch (outcome) {
+            case SignedIn(OpenedSession session, AccountView account) ->
+                    afterSignIn(session, account, client, headers);
+            case Refused(Problem problem) -> ProblemResponses.of(problem);
+        };
     }
 
     /**

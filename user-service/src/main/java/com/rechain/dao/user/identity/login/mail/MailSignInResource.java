@@ -3,15 +3,10 @@ package com.rechain.dao.user.identity.login.mail;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
-import com.rechain.dao.user.identity.login.mail.MailSignInOutcome.Refused;
-import com.rechain.dao.user.identity.login.mail.MailSignInOutcome.SignedIn;
 import com.rechain.dao.user.identity.login.throttle.LoginConfig;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
-import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -115,7 +110,8 @@ public class MailSignInResource {
         }
         Client client = Client.of(http);
         EmailAddress email = EmailAddress.parse(request.email()).orElseThrow();
-        return response(signIns.byCode(email, request.digits(), client), client, headers);
+        return responses.afterAttempt(
+                signIns.byCode(email, request.digits(), client), client, headers);
     }
 
     @POST
@@ -138,16 +134,8 @@ public class MailSignInResource {
             @Context HttpHeaders headers,
             @Context HttpServerRequest http) {
         Client client = Client.of(http);
-        return response(
+        return responses.afterAttempt(
                 signIns.byLink(request.token(), request.answers(), client), client, headers);
-    }
-
-    private Response response(MailSignInOutcome outcome, Client client, HttpHeaders headers) {
-        return switch (outcome) {
-            case SignedIn(OpenedSession session, AccountView account) ->
-                    responses.afterSignIn(session, account, client, headers);
-            case Refused(Problem problem) -> ProblemResponses.of(problem);
-        };
     }
 
     private static Response switchedOff() {

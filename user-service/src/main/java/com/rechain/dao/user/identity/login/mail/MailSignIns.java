@@ -12,10 +12,11 @@ import com.rechain.dao.user.identity.link.action.SignInAction;
 import com.rechain.dao.user.identity.link.action.SignInAction.Proof;
 import com.rechain.dao.user.identity.login.SecondStep;
 import com.rechain.dao.user.identity.login.SignIns;
-import com.rechain.dao.user.identity.login.mail.MailSignInOutcome.Refused;
-import com.rechain.dao.user.identity.login.mail.MailSignInOutcome.SignedIn;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle.Attempt;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
@@ -64,7 +65,7 @@ class MailSignIns {
         this.metrics = metrics;
     }
 
-    MailSignInOutcome byLink(String token, LinkAnswers answers, Client client) {
+    SignInOutcome byLink(String token, LinkAnswers answers, Client client) {
         OpenLink open = actions.open(token).orElse(null);
         if (open == null) {
             return new Refused(actions.closedProblem(token));
@@ -83,7 +84,7 @@ class MailSignIns {
         };
     }
 
-    MailSignInOutcome byCode(EmailAddress email, String code, Client client) {
+    SignInOutcome byCode(EmailAddress email, String code, Client client) {
         Attempt attempt = throttle.attemptCode(email, client);
         Optional<Duration> delay = attempt.delay();
         if (delay.isPresent()) {
@@ -95,8 +96,8 @@ class MailSignIns {
                                     "There were too many wrong codes or passwords. Wait, or open the link in the mail.")
                             .retryAfter(delay.get()));
         }
-        UUID id = signInLinks.findOwner(email).map(AccountView::id).orElse(NO_ACCOUNT);
-        Proof<Optional<MailSignInOutcome>> proof =
+        UUID id = accounts.findByConfirmedEmail(email).map(AccountView::id).orElse(NO_ACCOUNT);
+        Proof<Optional<SignInOutcome>> proof =
                 links.openByCode(id, code)
                         .map(link -> signInLinks.prove(link, NO_ANSWERS, _ -> complete(id, client)))
                         .orElseGet(Proof.Spent::new);
@@ -110,7 +111,7 @@ class MailSignIns {
     }
 
     /** Starts a session or asks for a second factor; empty if the account is not active. */
-    private Optional<MailSignInOutcome> complete(UUID accountId, Client client) {
+    private Optional<SignInOutcome> complete(UUID accountId, Client client) {
         return accounts.findActive(accountId)
                 .flatMap(account -> {
                     Optional<Problem> challenge = secondStep.challengeFor(account);
@@ -128,7 +129,7 @@ class MailSignIns {
         metrics.counter("dao.logins", "outcome", outcome).increment();
     }
 
-    private static MailSignInOutcome wrongCode() {
+    private static SignInOutcome wrongCode() {
         return new Refused(
                 UserProblem.INVALID_CODE.with(
                         "Enter the code from the newest mail, or ask for another one."));

@@ -2,7 +2,6 @@ package com.rechain.dao.user.identity.login.mail;
 
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.InvitationResender;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -31,7 +30,6 @@ import java.util.function.Function;
 @ApplicationScoped
 class SignInLinkAction implements SignInAction {
     private static final Duration VALID_FOR = Duration.ofMinutes(15);
-    private static final Map<String, String> NO_NAMES = Map.of("handle", "", "displayName", "");
 
     private final AccountService accounts;
     private final MailLinks links;
@@ -59,25 +57,12 @@ class SignInLinkAction implements SignInAction {
     @Transactional
     void send(EmailAddress email) {
         invitations.resendTo(email);
-        AccountView account = findOwner(email).orElse(null);
+        AccountView account = accounts.findByConfirmedEmail(email).orElse(null);
         if (account == null) {
-            links.createRevoked(LinkKind.SIGN_IN, email.text(), VALID_FOR, NO_NAMES);
+            links.createRevoked(LinkKind.SIGN_IN, email.text(), VALID_FOR);
         } else {
-            links.create(
-                    LinkKind.SIGN_IN,
-                    account.id(),
-                    account.email(),
-                    null,
-                    VALID_FOR,
-                    AccountPlaceholders.of(account));
+            links.create(LinkKind.SIGN_IN, account, account.email(), VALID_FOR);
         }
-    }
-
-    /** The active account that has confirmed the address. */
-    Optional<AccountView> findOwner(EmailAddress email) {
-        return accounts.findByEmail(email)
-                .filter(found -> found.status() == AccountStatus.ACTIVE)
-                .filter(found -> found.emailVerifiedAt() != null);
     }
 
     @Override

@@ -24,7 +24,6 @@ import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,7 +74,8 @@ public class PasswordChangeService {
         if (account.isEmpty()) {
             return new WrongPassword();
         }
-        Optional<PasswordFlaw> flaw = policy.flawOf(request.newPassword(), names(account.get()));
+        Optional<PasswordFlaw> flaw =
+                policy.flawOf(request.newPassword(), account.get().ownNames());
         if (flaw.isPresent()) {
             return new Flawed(flaw.get());
         }
@@ -111,9 +111,5 @@ public class PasswordChangeService {
             notices.send(caller.userId(), MailNotice.PASSWORD_CHANGED, Map.of());
         }
         return replaced;
-    }
-
-    private static List<String> names(AccountView account) {
-        return List.of(account.email(), account.handle(), account.displayName());
     }
 }

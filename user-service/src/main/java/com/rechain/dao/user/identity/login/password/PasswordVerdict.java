@@ -7,6 +7,7 @@ import java.time.Duration;
 public sealed interface PasswordVerdict {
     /**
      * The password is right.
+     *
      * @param stored the password's stored hash
      */
     record Right(PasswordHash stored) implements PasswordVerdict {}

@@ -1,20 +1,19 @@
 package com.rechain.dao.user.identity.login.throttle;
 
+import static com.rechain.dao.user.identity.login.throttle.AttemptLimit.hash;
+
 import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.request.Networks;
-import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -70,11 +69,7 @@ public class LoginThrottle {
 
         /** How long the caller has to wait; empty if the attempt is within all limits. */
         public Optional<Duration> delay() {
-            List<AttemptLimit> all = limits.all();
-            return IntStream.range(0, all.size())
-                    .filter(i -> counts.get(i).attempts() > all.get(i).limit())
-                    .mapToObj(i -> counts.get(i).left())
-                    .max(Comparator.naturalOrder());
+            return AttemptLimit.delay(limits.all(), counts);
         }
 
         private boolean isCountedInProcess() {
@@ -185,10 +180,5 @@ public class LoginThrottle {
                         "pair:" + account + ":" + clientHash, config.perAccountAndClient()),
                 new AttemptLimit("account:" + account, config.perAccount()),
                 new AttemptLimit("client:" + clientHash, config.perClient()));
-    }
-
-    /** Hashes key parts, to keep email and IP addresses out of Redis. */
-    private static String hash(String text) {
-        return Sha256.hex(text).substring(0, 32);
     }
 }

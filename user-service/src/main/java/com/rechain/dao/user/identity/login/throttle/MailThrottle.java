@@ -1,20 +1,19 @@
 package com.rechain.dao.user.identity.login.throttle;
 
+import static com.rechain.dao.user.identity.login.throttle.AttemptLimit.hash;
+
 import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.request.Networks;
-import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 /**
  * Limits how many mails a client can trigger to an email address, whether it has an account or not.
@@ -75,11 +74,7 @@ public class MailThrottle {
                         limits.stream()
                                 .map(limit -> local.increment(limit.key(), config.window()))
                                 .toList());
-        Optional<Duration> delay =
-                IntStream.range(0, limits.size())
-                        .filter(i -> counts.get(i).attempts() > limits.get(i).limit())
-                        .mapToObj(i -> counts.get(i).left())
-                        .max(Comparator.naturalOrder());
+        Optional<Duration> delay = AttemptLimit.delay(limits, counts);
         if (delay.isPresent()) {
             takeBack(attemptId, limits, inRedis.isEmpty());
         }
@@ -92,10 +87,5 @@ public class MailThrottle {
         if (inProcess) {
             keys.forEach(local::takeBack);
         }
-    }
-
-    /** Hashes key parts, to keep email and IP addresses out of Redis. */
-    private static String hash(String text) {
-        return Sha256.hex(text).substring(0, 32);
     }
 }

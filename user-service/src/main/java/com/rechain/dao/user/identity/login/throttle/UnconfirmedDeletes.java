@@ -19,7 +19,9 @@ final class UnconfirmedDeletes {
     private final Ticker ticker;
     private final Map<AttemptDelete, Long> untilNanos = new ConcurrentHashMap<>();
 
-    /** @param window the time after which attempts expire in Redis anyway */
+    /**
+     * @param window the time after which attempts expire in Redis anyway
+     */
     UnconfirmedDeletes(Duration window, Ticker ticker) {
         this.window = window;
         this.ticker = ticker;

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.identity.oidc.page;
 
+import com.rechain.dao.user.shared.text.TextLanguages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -17,10 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The texts of the sign-in callback pages in one language. All languages have the same keys. */
 public final class PageTexts {
-    private static final Locale DEFAULT = Locale.ENGLISH;
     private static final Map<Locale, PageTexts> ALL =
-            List.of(DEFAULT, Locale.GERMAN, Locale.FRENCH, Locale.of("es"), Locale.of("ar"))
-                    .stream()
+            TextLanguages.ALL.stream()
                     .collect(Collectors.toUnmodifiableMap(Function.identity(), PageTexts::load));
 
     private final Locale language;
@@ -33,15 +31,7 @@ public final class PageTexts {
 
     /** The texts in the language that a reader prefers, by the header {@code Accept-Language}. */
     public static PageTexts preferred(@Nullable String acceptLanguage) {
-        if (acceptLanguage == null || acceptLanguage.isBlank()) {
-            return in(DEFAULT);
-        }
-        try {
-            Locale best = Locale.lookup(Locale.LanguageRange.parse(acceptLanguage), ALL.keySet());
-            return in(best == null ? DEFAULT : best);
-        } catch (IllegalArgumentException _) {
-            return in(DEFAULT);
-        }
+        return Objects.requireNonNull(ALL.get(TextLanguages.preferred(acceptLanguage)));
     }
 
     /** The texts in every language, for tests. */
@@ -77,10 +67,6 @@ public final class PageTexts {
 
     Set<String> keys() {
         return texts.stringPropertyNames();
-    }
-
-    private static PageTexts in(Locale language) {
-        return Objects.requireNonNull(ALL.get(language));
     }
 
     private static PageTexts load(Locale language) {

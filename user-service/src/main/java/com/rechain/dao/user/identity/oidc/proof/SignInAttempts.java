@@ -3,11 +3,11 @@ package com.rechain.dao.user.identity.oidc.proof;
 import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
+import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,6 @@ class SignInAttempts {
 
     private final HmacSha256 hmac;
     private final Clock clock;
-    private final SecureRandom random = new SecureRandom();
 
     SignInAttempts(TokenConfig tokens, Clock clock) {
         hmac = HmacSha256.withKey(PURPOSE + tokens.keyEncryptionKey());
@@ -40,8 +39,7 @@ class SignInAttempts {
     }
 
     SignInAttempt begin() {
-        byte[] bytes = new byte[RANDOM_BYTES];
-        random.nextBytes(bytes);
+        byte[] bytes = RandomBytes.next(RANDOM_BYTES);
         long expiresAtSeconds = clock.instant().plus(VALID_FOR).getEpochSecond();
         return of(ByteBuffer.allocate(TICKET_BYTES).put(bytes).putLong(expiresAtSeconds).array());
     }

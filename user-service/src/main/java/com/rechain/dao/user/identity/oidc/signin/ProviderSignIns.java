@@ -4,12 +4,14 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
+import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProof;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
-import com.rechain.dao.user.identity.oidc.signin.ProviderSignInOutcome.Refused;
-import com.rechain.dao.user.identity.oidc.signin.ProviderSignInOutcome.SignedIn;
 import com.rechain.dao.user.identity.session.SessionService;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -53,8 +55,8 @@ public class ProviderSignIns {
      *
      * @param ticket the value of the browser's sign-in cookie
      */
-    public ProviderSignInOutcome finish(String ticket, String code, String state, Client client) {
-        ProviderSignInOutcome outcome =
+    public SignInOutcome finish(String ticket, String code, String state, Client client) {
+        SignInOutcome outcome =
                 switch (proofs.finish(ticket, code, state)) {
                     case IdentityProof.Proved(ProviderClaims claims) -> signIn(claims, client);
                     case IdentityProof.Unproved(Problem problem) -> new Refused(problem);
@@ -71,7 +73,7 @@ public class ProviderSignIns {
         return outcome;
     }
 
-    private ProviderSignInOutcome signIn(ProviderClaims claims, Client client) {
+    private SignInOutcome signIn(ProviderClaims claims, Client client) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {
                 UUID known =
@@ -90,13 +92,11 @@ public class ProviderSignIns {
         return new Refused(PlatformProblem.UNAVAILABLE.with("Begin again in a moment."));
     }
 
-    private ProviderSignInOutcome startSession(UUID accountId, Client client) {
+    private SignInOutcome startSession(UUID accountId, Client client) {
         return accounts.lockIfActive(accountId)
                 ? new SignedIn(
                         sessions.start(accountId, client), accounts.find(accountId).orElseThrow())
-                : new Refused(
-                        UserProblem.ACCOUNT_SUSPENDED.with(
-                                "Write to the operators of this platform."));
+                : new Refused(SignIns.suspended(null));
     }
 
     private static Problem addressTaken() {

@@ -1,20 +1,13 @@
 package com.rechain.dao.user.identity.passkey.signin;
 
-import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
 import com.rechain.dao.user.identity.passkey.browser.RequestOptions;
 import com.rechain.dao.user.identity.passkey.browser.SignedChallenge;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.Refused;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.SignedIn;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.Suspended;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
-import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
-import com.rechain.dao.user.shared.web.UserProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
 import jakarta.validation.Valid;
@@ -75,18 +68,6 @@ public class PasskeySignInResource {
             @Context HttpHeaders headers,
             @Context HttpServerRequest http) {
         Client client = Client.of(http);
-        return switch (service.signIn(signed, client)) {
-            case SignedIn(OpenedSession session, AccountView account) ->
-                    responses.afterSignIn(session, account, client, headers);
-            case Refused() ->
-                    ProblemResponses.of(
-                            UserProblem.INVALID_PASSKEY.with(
-                                    "It may have been removed, or it took too long. Try again, or sign in with your"
-                                            + " password."));
-            case Suspended() ->
-                    ProblemResponses.of(
-                            UserProblem.ACCOUNT_SUSPENDED.with(
-                                    "Write to the operators of this platform."));
-        };
+        return responses.afterAttempt(service.signIn(signed, client), client, headers);
     }
 }

@@ -7,13 +7,14 @@ import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.passkey.PasskeyChecks;
 import com.rechain.dao.user.identity.passkey.browser.RequestOptions;
 import com.rechain.dao.user.identity.passkey.browser.SignedChallenge;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.Refused;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.SignedIn;
-import com.rechain.dao.user.identity.passkey.signin.PasskeySignInOutcome.Suspended;
 import com.rechain.dao.user.identity.passkey.verification.VerifiedPasskey;
 import com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens;
 import com.rechain.dao.user.identity.secondfactor.totp.AuthenticatorApps;
+import com.rechain.dao.user.identity.session.SignInOutcome;
+import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
+import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
 import com.rechain.dao.user.shared.web.Client;
+import com.rechain.dao.user.shared.web.UserProblem;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
@@ -46,24 +47,24 @@ class PasskeySignInService {
         return passkeys.optionsForAnyPasskey(challenges.make(PURPOSE));
     }
 
-    PasskeySignInOutcome signIn(SignedChallenge signed, Client client) {
+    SignInOutcome signIn(SignedChallenge signed, Client client) {
         Optional<byte[]> challenge =
                 passkeys.challengeIn(signed).filter(bytes -> challenges.isValid(PURPOSE, bytes));
         Optional<VerifiedPasskey> passkey =
                 challenge.flatMap(bytes -> passkeys.verify(signed, bytes, true));
         Optional<AccountView> account = passkey.flatMap(found -> accounts.find(found.accountId()));
         if (account.isEmpty()) {
-            return new Refused();
+            return invalidPasskey();
         }
         if (account.get().status() != AccountStatus.ACTIVE) {
-            return new Suspended();
+            return new Refused(SignIns.suspended(null));
         }
         return signIns.complete(
                         account.get().id(),
                         client,
                         () -> use(challenge.orElseThrow(), passkey.orElseThrow()))
-                .<PasskeySignInOutcome>map(session -> new SignedIn(session, account.get()))
-                .orElseGet(Refused::new);
+                .<SignInOutcome>map(session -> new SignedIn(session, account.get()))
+                .orElseGet(PasskeySignInService::invalidPasskey);
     }
 
     private boolean use(byte[] challenge, VerifiedPasskey passkey) {
@@ -72,5 +73,12 @@ class PasskeySignInService {
             apps.resetFailures(passkey.accountId());
         }
         return used;
+    }
+
+    /** Hides whether the passkey is unknown or has not signed a valid challenge. */
+    private static SignInOutcome invalidPasskey() {
+        return new Refused(
+                UserProblem.INVALID_PASSKEY.with(
+                        "It may have been removed, or it took too long. Try again, or sign in with your password."));
     }
 }

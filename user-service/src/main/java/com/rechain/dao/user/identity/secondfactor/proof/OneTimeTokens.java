@@ -5,13 +5,13 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.password.HmacSha256;
 import com.rechain.dao.user.identity.token.TokenConfig;
+import com.rechain.dao.user.shared.security.RandomBytes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,6 @@ public class OneTimeTokens {
     private final HmacSha256 hmac;
     private final Primary primary;
     private final Clock clock;
-    private final SecureRandom random = new SecureRandom();
 
     OneTimeTokens(TokenConfig config, Primary primary, Clock clock) {
         hmac = HmacSha256.withKey(KEY_PURPOSE + config.keyEncryptionKey());
@@ -52,8 +51,7 @@ public class OneTimeTokens {
 
     /** A new token that is valid for {@code purpose} until {@code expiresAt}. */
     public byte[] make(String purpose, Instant expiresAt) {
-        byte[] unique = new byte[RANDOM_LENGTH];
-        random.nextBytes(unique);
+        byte[] unique = RandomBytes.next(RANDOM_LENGTH);
         byte[] signed =
                 ByteBuffer.allocate(SIGNED_LENGTH)
                         .put(unique)

@@ -1,22 +1,19 @@
 package com.rechain.dao.user.identity.secondfactor.totp;
 
+import com.rechain.dao.user.shared.security.RandomBytes;
 import java.math.BigInteger;
-import java.security.SecureRandom;
 import java.util.stream.Collectors;
 
 /** The secret that an authenticator app and the platform share: 160 random bits. */
 @SuppressWarnings("ArrayRecordComponent") // callers must not modify the array
 record TotpSecret(byte[] bytes) {
-    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int SECRET_BYTES = 20;
     private static final int RADIX = 32;
     private static final int DIGITS = SECRET_BYTES * Byte.SIZE / 5;
     private static final String BASE_32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     static TotpSecret make() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        RANDOM.nextBytes(bytes);
-        return new TotpSecret(bytes);
+        return new TotpSecret(RandomBytes.next(SECRET_BYTES));
     }
 
     /** The secret in Base32 (RFC 4648), as people type it into an app. */

@@ -5,6 +5,7 @@ import com.rechain.dao.user.shared.text.CaseFolding;
 import com.rechain.dao.user.shared.text.WellFormed;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
@@ -60,6 +61,11 @@ public record EmailAddress(String text, String key, String typed) {
         return Stream.concat(domains, Stream.of(CaseFolding.fold(typed)))
                 .filter(other -> !other.equals(key))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** The {@link #key}, followed by the {@link #otherKeys}. */
+    public List<String> allKeys() {
+        return Stream.concat(Stream.of(key), otherKeys().stream()).toList();
     }
 
     /** The canonical key, which is the same for all spellings of this address. */
