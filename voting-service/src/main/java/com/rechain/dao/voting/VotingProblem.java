@@ -1,6 +1,9 @@
 package com.rechain.dao.voting;
 
+import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemType;
+import java.time.Duration;
 
 /** The errors of voting-service. Errors about an agenda come from proposal-service. */
 public enum VotingProblem implements ProblemType {
@@ -50,6 +53,11 @@ public enum VotingProblem implements ProblemType {
     VotingProblem(int status, String title) {
         this.status = status;
         this.title = title;
+    }
+
+    /** The error {@code unavailable}, which asks the client to retry in a second. */
+    public static Problem unavailable(String detail) {
+        return PlatformProblem.UNAVAILABLE.with(detail).retryAfter(Duration.ofSeconds(1));
     }
 
     @Override

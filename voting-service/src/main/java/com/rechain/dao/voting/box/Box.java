@@ -59,29 +59,6 @@ public record Box(
         labels = List.copyOf(labels);
     }
 
-    /** A box of a proposal without labels. */
-    public Box(
-            UUID proposalId,
-            UUID spaceId,
-            List<String> choices,
-            Rules rules,
-            String rulesHash,
-            Instant startsAt,
-            Instant scheduledEnd,
-            Instant publishedAt) {
-        this(
-                proposalId,
-                spaceId,
-                choices,
-                rules,
-                rulesHash,
-                startsAt,
-                scheduledEnd,
-                publishedAt,
-                List.of(),
-                null);
-    }
-
     public VotingSystem system() {
         return VotingSystem.of(rules.system());
     }
@@ -133,7 +110,6 @@ public record Box(
         return stored.startsWith("{\"" + Urn.FIELD);
     }
 
-    /** Parses a stored choice. */
     public Choice parseChoice(String stored) {
         return parseChoice(StrictJson.parse(stored).orElseThrow());
     }

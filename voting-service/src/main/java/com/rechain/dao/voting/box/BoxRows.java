@@ -51,6 +51,8 @@ public final class BoxRows {
             UPDATE box SET state = 'CANCELED'
             WHERE proposal_id = ? AND state IN ('WAITING', 'OPEN', 'AWAITING_PAPER', 'TALLYING', 'DECRYPTING', 'HELD')\
             """;
+    private static final String MARK_STOPPED =
+            "UPDATE box SET stopped_as = ? WHERE proposal_id = ? AND state = 'CLOSED'";
     private static final String ADD_TITLE =
             "UPDATE box SET title = ? WHERE proposal_id = ? AND title IS NULL";
     private static final String SET_RUNOFF_OF =
@@ -192,6 +194,12 @@ public final class BoxRows {
         return Sql.of(CANCEL).with(proposalId).update(connection) == 1;
     }
 
+    /** Records the veto or cancellation of a closed vote. Its result is kept. */
+    public static int markStopped(Connection connection, UUID proposalId, String stoppedAs)
+            throws SQLException {
+        return Sql.of(MARK_STOPPED).with(stoppedAs, proposalId).update(connection);
+    }
+
     /** Boxes in {@code state} whose window ended at or before {@code endedBy}, oldest first. */
     public static List<UUID> ended(
             Connection connection, BoxState state, Instant endedBy, int limit) throws SQLException {
@@ -234,5 +242,15 @@ public final class BoxRows {
                 Columns.instant(row, 8),
                 TextListJson.read(row.getString(9)),
                 meeting == null ? null : MeetingPartJson.read(meeting));
+    }
+
+    /** The status in a row's columns state, outcome and ends_at. It ignores delegation. */
+    public static BoxStatus readStatus(ResultSet row, Box box) throws SQLException {
+        return new BoxStatus(
+                box.proposalId(),
+                BoxState.valueOf(row.getString("state")),
+                row.getString("outcome"),
+                box.startsAt(),
+                Columns.instant(row, "ends_at"));
     }
 }

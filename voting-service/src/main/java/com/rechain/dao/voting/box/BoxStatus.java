@@ -50,7 +50,6 @@ public record BoxStatus(
         return now.isBefore(endsAt) ? Phase.ACTIVE : Phase.TALLYING;
     }
 
-    /** A copy with a different end time. */
     public BoxStatus withEnd(Instant end) {
         return new BoxStatus(proposalId, state, outcome, startsAt, end, delegated);
     }

@@ -114,21 +114,14 @@ public class Boxes {
 
     /** Creates the box before its event arrives, if proposal-service has published the proposal. */
     private Optional<Box> create(UUID proposalId) {
-        return proposals
-                .published(proposalId)
-                .flatMap(published -> checked(published).map(box -> store(box, published)));
-    }
-
-    private Box store(Box box, ProposalPublished published) {
+        ProposalPublished published = proposals.published(proposalId).orElse(null);
+        // ProposalEventHandler raises the alarm when the event of an invalid proposal arrives.
+        if (published == null
+                || !(BoxCreation.check(published) instanceof Parsed.Accepted<Box>(Box box))) {
+            return Optional.empty();
+        }
         order.beforePublishing(published);
-        return primary.transact(connection -> BoxCreation.store(connection, box, published));
-    }
-
-    private static Optional<Box> checked(ProposalPublished published) {
-        return switch (BoxCreation.check(published)) {
-            case Parsed.Accepted<Box>(Box box) -> Optional.of(box);
-            // ProposalEventHandler raises the alarm when the event of this proposal arrives.
-            case Parsed.Refused<Box> _ -> Optional.empty();
-        };
+        return Optional.of(
+                primary.transact(connection -> BoxCreation.store(connection, box, published)));
     }
 }

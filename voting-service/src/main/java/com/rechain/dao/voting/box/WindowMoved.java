@@ -15,7 +15,6 @@ public record WindowMoved(
         UUID proposalId, UUID spaceId, Instant endsAt, Reason reason, Instant movedAt) {
     public static final String TYPE = "vote.window-moved.v1";
 
-    /** The event for the outbox. */
     public OutboxMessage message() {
         String payload =
                 "{\"proposalId\":\"%s\",\"spaceId\":\"%s\",\"endsAt\":\"%s\",\"reason\":\"%s\",\"movedAt\":\"%s\"}"
@@ -23,7 +22,6 @@ public record WindowMoved(
         return new OutboxMessage(Ids.next(), TYPE, proposalId, movedAt, null, payload);
     }
 
-    /** The record for the public log. */
     public VoteRecord logRecord() {
         return new VoteRecord(VoteRecord.Kind.END_MOVED, proposalId)
                 .with("endsAt", endsAt)

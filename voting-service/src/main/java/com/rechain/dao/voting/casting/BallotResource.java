@@ -2,10 +2,9 @@ package com.rechain.dao.voting.casting;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.tally.json.Fault;
-import com.rechain.dao.voting.box.Box;
+import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.casting.stored.BallotReads;
 import com.rechain.dao.voting.casting.stored.MyBallot;
 import io.quarkus.security.Authenticated;
@@ -19,7 +18,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -31,6 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "votes")
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
+@Problems("not-found: no such proposal, or you may not see it")
 public class BallotResource {
 
     private final BoxAccess boxes;
@@ -61,15 +60,12 @@ public class BallotResource {
     @Problems("not-found: no such proposal, you may not see it, or you have no ballot on it")
     public Response mine(@PathParam("id") UUID proposalId) {
         UUID voterId = caller.require().userId();
-        return boxes.find(proposalId, Optional.of(voterId))
-                .map(box ->
+        return boxes.ifVisible(
+                proposalId,
+                box ->
                         reads.mine(box, voterId)
-                                .map(ballot ->
-                                        Response.ok(ballot)
-                                                .header("Cache-Control", "private, no-store")
-                                                .build())
-                                .orElseGet(responses::noBallot))
-                .orElseGet(CacheableResponses::noProposal);
+                                .map(UncachedResponses::ok)
+                                .orElseGet(responses::noBallot));
     }
 
     @DELETE
@@ -80,12 +76,9 @@ public class BallotResource {
             description = "No rules allow withdrawing a ballot yet. A ballot can be replaced.")
     // Without any @APIResponse, Quarkus would describe a success.
     @APIResponse(responseCode = "400", description = "Bad Request")
-    @Problems("not-found: no such proposal, or you may not see it")
     @Problems("withdrawal-not-allowed")
     public Response withdraw(@PathParam("id") UUID proposalId) {
-        return boxes.find(proposalId, caller.userId())
-                .map(_ -> responses.notWithdrawable())
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(proposalId, _ -> responses.notWithdrawable());
     }
 
     @POST
@@ -99,17 +92,16 @@ public class BallotResource {
                     "Writes nothing, and the result may change. The outcome is FIRST, REPLACE or REPEAT if the ballot would be accepted; otherwise"
                             + " NOT_ELIGIBLE, NO_WEIGHT_LEFT, ALREADY_VOTED, NOT_OPEN or NOT_PRESENT.")
     @APIResponseSchema(value = BallotPreview.class, responseDescription = "The preview")
-    @Problems("not-found: no such proposal, or you may not see it")
     @Problems("invalid-ballot, with field and rule")
     public Response preview(@PathParam("id") UUID proposalId, BallotRequest request) {
         UUID voterId = caller.require().userId();
-        Optional<Box> box = boxes.find(proposalId, Optional.of(voterId));
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return switch (ballots.preview(box.get(), voterId, request)) {
-            case PreviewOutcome.Invalid(Fault broken) -> responses.invalid(broken);
-            case PreviewOutcome.Previewed(BallotPreview preview) -> Response.ok(preview).build();
+        return boxes.ifVisible(proposalId, box -> response(ballots.preview(box, voterId, request)));
+    }
+
+    private Response response(Parsed<BallotPreview> outcome) {
+        return switch (outcome) {
+            case Parsed.Refused<BallotPreview>(var faults) -> responses.invalid(faults.getFirst());
+            case Parsed.Accepted<BallotPreview>(var preview) -> Response.ok(preview).build();
         };
     }
 }

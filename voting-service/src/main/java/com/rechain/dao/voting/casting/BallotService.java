@@ -149,13 +149,9 @@ public class BallotService {
         return switch (box.check(request.choice())) {
             case BallotCheck.Invalid(Fault broken) -> new Parsed.Refused<>(List.of(broken));
             case BallotCheck.Valid(Choice choice) -> {
+                SubmittedBallot own = cast(box, voterId, choice, request.reason(), key);
                 UUID giverId = request.onBehalfOf();
-                yield new Parsed.Accepted<>(
-                        giverId == null
-                                ? cast(box, voterId, choice, request.reason(), key)
-                                : asProxyBallot(
-                                        giverId,
-                                        cast(box, voterId, choice, request.reason(), key)));
+                yield new Parsed.Accepted<>(giverId == null ? own : asProxyBallot(giverId, own));
             }
         };
     }
@@ -209,23 +205,22 @@ public class BallotService {
      * The outcome that a ballot would have if it were cast now. Writes nothing; the result may
      * change.
      */
-    public PreviewOutcome preview(Box box, UUID voterId, BallotRequest request) {
+    public Parsed<BallotPreview> preview(Box box, UUID voterId, BallotRequest request) {
         if (request.onBehalfOf() != null) {
-            return new PreviewOutcome.Invalid(
-                    new Fault("onBehalfOf", "own-ballot", "Only your own ballot has a preview."));
+            return Parsed.refused(
+                    "onBehalfOf", "own-ballot", "Only your own ballot has a preview.");
         }
         if (box.rules().isSecret()) {
-            return new PreviewOutcome.Invalid(
-                    new Fault(
-                            "choice",
-                            "secret-vote",
-                            "This vote is secret, so it has no preview. Never send its choice."));
+            return Parsed.refused(
+                    "choice",
+                    "secret-vote",
+                    "This vote is secret, so it has no preview. Never send its choice.");
         }
         return switch (box.check(request.choice())) {
-            case BallotCheck.Invalid(Fault broken) -> new PreviewOutcome.Invalid(broken);
+            case BallotCheck.Invalid(Fault broken) -> new Parsed.Refused<>(List.of(broken));
             case BallotCheck.Valid(Choice choice) -> {
                 SubmittedBallot cast = cast(box, voterId, choice, request.reason(), null);
-                yield new PreviewOutcome.Previewed(
+                yield new Parsed.Accepted<>(
                         authorizations.of(box.kind()).mustCheckIn(cast)
                                 ? BallotPreview.notPresent(choice)
                                 : BallotPreview.of(choice, forecast(cast)));

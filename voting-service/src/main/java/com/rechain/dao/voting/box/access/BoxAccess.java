@@ -3,15 +3,18 @@ package com.rechain.dao.voting.box.access;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.space.SpaceVisibility;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.Response;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,16 +28,19 @@ public class BoxAccess {
     private final SpaceVisibility visibility;
     private final ElectorateReads electorate;
     private final Memberships members;
+    private final CurrentCaller caller;
 
     BoxAccess(
             Boxes boxes,
             SpaceVisibility visibility,
             ElectorateReads electorate,
-            Memberships members) {
+            Memberships members,
+            CurrentCaller caller) {
         this.boxes = boxes;
         this.visibility = visibility;
         this.electorate = electorate;
         this.members = members;
+        this.caller = caller;
     }
 
     /**
@@ -43,6 +49,13 @@ public class BoxAccess {
      */
     public Optional<Box> find(UUID proposalId, Optional<UUID> userId) {
         return boxes.find(proposalId).filter(box -> maySee(box, userId));
+    }
+
+    /** Responds with {@code answer} if the current caller may see the box, and with 404 if not. */
+    public Response ifVisible(UUID proposalId, Function<Box, Response> answer) {
+        return find(proposalId, caller.userId())
+                .map(answer)
+                .orElseGet(CacheableResponses::noProposal);
     }
 
     /**

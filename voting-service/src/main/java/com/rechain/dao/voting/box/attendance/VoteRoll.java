@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The electorate of a meeting's vote, and its voters so far.
  *
- * @param own the own weight of each voter with an account
+ * @param own excludes invitees without an account
  * @param flows all flows of delegated weight, as they were frozen
  * @param voted the voters who have a ballot
- * @param castBy maps each voter whose ballot was cast by proxy to the proxy holder
+ * @param castBy has only the voters whose ballot was cast by proxy
  */
 public record VoteRoll(
         Box box,

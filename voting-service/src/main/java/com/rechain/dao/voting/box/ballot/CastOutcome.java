@@ -1,5 +1,6 @@
 package com.rechain.dao.voting.box.ballot;
 
+import com.rechain.dao.voting.box.BoxStatus;
 import java.time.Instant;
 
 /** The outcome of casting a ballot. Outcomes with a receipt are sent only after the commit. */
@@ -35,7 +36,11 @@ public sealed interface CastOutcome {
     /** A signed ballot has the wrong revision; {@code expected} is the right one. */
     record WrongRevision(int expected) implements CastOutcome {}
 
-    record NotOpen(String state, Instant startsAt, Instant endsAt) implements CastOutcome {}
+    record NotOpen(String state, Instant startsAt, Instant endsAt) implements CastOutcome {
+        public static NotOpen at(Instant time, BoxStatus status) {
+            return new NotOpen(status.nameAt(time), status.startsAt(), status.endsAt());
+        }
+    }
 
     /** Nothing was written: too many ballots are queued, or this one was queued for too long. */
     record Overloaded() implements CastOutcome {}

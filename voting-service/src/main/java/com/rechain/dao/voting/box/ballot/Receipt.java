@@ -56,8 +56,8 @@ public record Receipt(
         WalletSignature signed = cast.signature();
         BallotSignature signature = signed == null ? null : signed.inReceipt();
         UUID holderId = cast.holderId();
-        Receipt unhashed =
-                new Receipt(
+        RecordedBallot ballot =
+                new RecordedBallot(
                         cast.box().proposalId(),
                         cast.voterId(),
                         revision,
@@ -66,34 +66,23 @@ public record Receipt(
                         weight,
                         cast.box().rulesHash(),
                         cast.nonce(),
-                        cast.receivedAt(),
-                        "",
-                        signature == null ? null : signature.hash(),
-                        signature == null || signature.block() == null
-                                ? null
-                                : signature.block().toString(),
-                        holderId);
-        return unhashed.withHash(
-                holderId == null
-                        ? unhashed.ballot().hash(signature)
-                        : HolderBallot.hash(unhashed.ballot(), holderId));
-    }
-
-    private Receipt withHash(String hash) {
+                        cast.receivedAt());
         return new Receipt(
-                proposalId,
-                voterId,
+                cast.box().proposalId(),
+                cast.voterId(),
                 revision,
-                choice,
-                reasonHash,
+                cast.choice(),
+                cast.reasonHash(),
                 weight,
-                rulesHash,
-                nonce,
-                castAt,
-                hash,
-                signatureHash,
-                signatureBlock,
-                castBy);
+                cast.box().rulesHash(),
+                cast.nonce(),
+                cast.receivedAt(),
+                holderId == null ? ballot.hash(signature) : HolderBallot.hash(ballot, holderId),
+                signature == null ? null : signature.hash(),
+                signature == null || signature.block() == null
+                        ? null
+                        : signature.block().toString(),
+                holderId);
     }
 
     /** The canonical receipt (RFC 8785), which is the body of the response. */

@@ -108,38 +108,12 @@ public record SubmittedBallot(
 
     /** The same ballot, cast with the personal link of a mail. */
     public SubmittedBallot withLink() {
-        return new SubmittedBallot(
-                box,
-                voterId,
-                choice,
-                reason,
-                reasonHash,
-                receivedAt,
-                nonce,
-                request,
-                traceparent,
-                true,
-                encrypted,
-                signature,
-                holderId);
+        return copy(voterId, request, traceparent, true, signature, holderId);
     }
 
     /** The same choice in the name of a member whose proxy this ballot's voter holds. */
     public SubmittedBallot forGiver(UUID giverId, @Nullable KeyedRequest keyed) {
-        return new SubmittedBallot(
-                box,
-                giverId,
-                choice,
-                reason,
-                reasonHash,
-                receivedAt,
-                nonce,
-                keyed,
-                traceparent,
-                byLink,
-                encrypted,
-                signature,
-                voterId);
+        return copy(giverId, keyed, traceparent, byLink, signature, voterId);
     }
 
     /** The member who casts it: the voter, or the holder of their proxy. */
@@ -148,6 +122,30 @@ public record SubmittedBallot(
     }
 
     public SubmittedBallot signedWith(WalletSignature checked) {
+        return copy(voterId, request, traceparent, byLink, checked, holderId);
+    }
+
+    /** The same ballot, with an event that belongs to the trace of {@code step}. */
+    public SubmittedBallot within(TraceStep step) {
+        return step.trace().map(TraceContext::traceparent).map(this::withTraceparent).orElse(this);
+    }
+
+    private SubmittedBallot withTraceparent(String parent) {
+        return copy(voterId, request, parent, byLink, signature, holderId);
+    }
+
+    public BallotKey key() {
+        return new BallotKey(box.proposalId(), voterId);
+    }
+
+    /** A ballot with the same content, nonce and time of receipt. */
+    private SubmittedBallot copy(
+            UUID voterId,
+            @Nullable KeyedRequest request,
+            @Nullable String traceparent,
+            boolean byLink,
+            @Nullable WalletSignature signature,
+            @Nullable UUID holderId) {
         return new SubmittedBallot(
                 box,
                 voterId,
@@ -160,33 +158,7 @@ public record SubmittedBallot(
                 traceparent,
                 byLink,
                 encrypted,
-                checked,
-                holderId);
-    }
-
-    /** The same ballot, with an event that belongs to the trace of {@code step}. */
-    public SubmittedBallot within(TraceStep step) {
-        return step.trace().map(TraceContext::traceparent).map(this::withTraceparent).orElse(this);
-    }
-
-    private SubmittedBallot withTraceparent(String parent) {
-        return new SubmittedBallot(
-                box,
-                voterId,
-                choice,
-                reason,
-                reasonHash,
-                receivedAt,
-                nonce,
-                request,
-                parent,
-                byLink,
-                encrypted,
                 signature,
                 holderId);
-    }
-
-    public BallotKey key() {
-        return new BallotKey(box.proposalId(), voterId);
     }
 }

@@ -7,7 +7,6 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -17,7 +16,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
@@ -67,9 +65,7 @@ public class WithdrawalResource {
                     @PathParam("choice")
                     int choice) {
         UUID userId = caller.require().userId();
-        return boxes.find(proposalId, Optional.of(userId))
-                .map(box -> asAdmin(box, choice, userId))
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(proposalId, box -> asAdmin(box, choice, userId));
     }
 
     private Response asAdmin(Box box, int choice, UUID userId) {

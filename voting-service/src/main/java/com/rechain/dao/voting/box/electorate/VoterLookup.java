@@ -1,13 +1,12 @@
 package com.rechain.dao.voting.box.electorate;
 
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -64,10 +63,8 @@ public class VoterLookup {
             case NOT_INVITED -> Optional.empty();
             case UNKNOWN ->
                     throw new ProblemException(
-                            PlatformProblem.UNAVAILABLE
-                                    .with(
-                                            "Your invitations cannot be looked up at the moment. Try again.")
-                                    .retryAfter(Duration.ofSeconds(1)));
+                            VotingProblem.unavailable(
+                                    "Your invitations cannot be looked up at the moment. Try again."));
         };
     }
 }

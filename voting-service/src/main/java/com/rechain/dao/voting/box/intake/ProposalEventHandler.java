@@ -12,10 +12,9 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCreation;
 import com.rechain.dao.voting.box.BoxPublished;
+import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.kind.PublicationOrder;
-import com.rechain.dao.voting.box.proposal.ProposalCanceled;
-import com.rechain.dao.voting.box.proposal.ProposalVetoed;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -56,6 +55,10 @@ public class ProposalEventHandler implements EventHandler {
         refusedCounter = metrics.counter("dao.boxes.refused");
     }
 
+    record ProposalCanceled(UUID proposalId, UUID canceledBy) {}
+
+    record ProposalVetoed(UUID proposalId) {}
+
     @Override
     public Set<String> types() {
         return Set.of(PUBLISHED, CANCELED, VETOED);
@@ -86,13 +89,13 @@ public class ProposalEventHandler implements EventHandler {
             publishedEvents.fire(new BoxPublished(box, published.weightDecimals()));
         } else if (event.type().equals(VETOED)) {
             UUID proposalId = payloads.read(event, ProposalVetoed.class).proposalId();
-            primary.call(c -> StopRows.markStopped(c, proposalId, "VETOED"));
+            primary.call(c -> BoxRows.markStopped(c, proposalId, "VETOED"));
         } else {
             ProposalCanceled canceled = payloads.read(event, ProposalCanceled.class);
             UUID proposalId = canceled.proposalId();
             primary.call(connection ->
                     BoxCancellation.cancel(connection, proposalId, canceled.canceledBy()));
-            primary.call(c -> StopRows.markStopped(c, proposalId, "CANCELED"));
+            primary.call(c -> BoxRows.markStopped(c, proposalId, "CANCELED"));
             invalidations.afterCommit(List.of(VoteChanges.tag(proposalId)));
         }
     }

@@ -39,15 +39,19 @@ public record FloorState(Meeting meeting, @Nullable UUID subjectId, DeskState de
         return meeting.state() == MeetingState.FINISHED || meeting.state() == MeetingState.CANCELED;
     }
 
+    /** When the start was last postponed; {@link Instant#MIN} if never. */
+    public Instant postponedAt() {
+        return NoticeEntries.lastPostponement(meeting.steps())
+                .map(MeetingStep::at)
+                .orElse(Instant.MIN);
+    }
+
     /**
      * Whether members can check themselves in now. Early check-ins must not count for the quorum.
      */
     public boolean canJoin(Instant now) {
         MeetingDetails details = meeting.details();
-        Instant postponedAt =
-                NoticeEntries.lastPostponement(meeting.steps())
-                        .map(MeetingStep::at)
-                        .orElse(Instant.MIN);
+        Instant postponedAt = postponedAt();
         boolean hasBegun =
                 subjectId != null
                         || meeting.votes().stream()

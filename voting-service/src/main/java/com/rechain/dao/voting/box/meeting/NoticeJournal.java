@@ -3,6 +3,7 @@ package com.rechain.dao.voting.box.meeting;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -13,9 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -25,7 +24,6 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
  */
 @ApplicationScoped
 class NoticeJournal {
-    private static final int IDS_AT_ONCE = 1_000;
 
     private final ElectorateApi users;
     private final JournalWriter writer;
@@ -50,16 +48,18 @@ class NoticeJournal {
             return List.of();
         }
         DeskState earlier = primary.call(connection -> desk(connection, origin.meetingId()));
-        Map<UUID, ElectorateApi.RegisterEntry> members =
+        List<UUID> parties =
                 earlier.holders().entrySet().stream()
                         .flatMap(proxy -> Stream.of(proxy.getKey(), proxy.getValue()))
-                        .distinct()
-                        .gather(Gatherers.windowFixed(IDS_AT_ONCE))
-                        .flatMap(some ->
-                                users.registered(meeting.spaceId(), new IdsRequest(some)).stream())
+                        .toList();
+        Map<UUID, ElectorateApi.RegisterEntry> members =
+                BulkCalls.of(
+                                parties,
+                                some -> users.registered(meeting.spaceId(), new IdsRequest(some)))
+                        .stream()
                         .collect(
                                 Collectors.toMap(
-                                        ElectorateApi.RegisterEntry::id, Function.identity()));
+                                        ElectorateApi.RegisterEntry::id, member -> member));
         return NoticeEntries.carriedOver(meeting, earlier, members);
     }
 

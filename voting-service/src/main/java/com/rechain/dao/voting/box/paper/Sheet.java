@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param version counts the edits
  * @param waivedBy the officer who decided, or proposed, to count without paper
  * @param handedOver whether the sheet is ready for a second officer to confirm
- * @param hands whether it records a show of hands instead of paper ballots
  * @param enteredBy the officer who last edited the sheet or handed it over
  * @param isCorrected whether a row was ever changed or removed
  */

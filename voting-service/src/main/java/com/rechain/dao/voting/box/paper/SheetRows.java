@@ -86,10 +86,6 @@ public final class SheetRows {
                 .update(connection);
     }
 
-    public static boolean isWaived(Connection connection, UUID proposalId) throws SQLException {
-        return find(connection, proposalId).waived();
-    }
-
     public static int size(Connection connection, UUID proposalId) throws SQLException {
         return Sql.of(SIZE).with(proposalId).first(connection, row -> row.getInt(1)).orElseThrow();
     }
@@ -108,7 +104,6 @@ public final class SheetRows {
                 .first(connection, SheetRows::line);
     }
 
-    /** Stores the edit of a whole sheet. */
     public static void replaceAll(Connection connection, UUID proposalId, SheetEdit edit)
             throws SQLException {
         Sql.of(REMOVE).with(proposalId).update(connection);

@@ -1,4 +1,4 @@
-/** The data of published proposals, from the events and the internal API of proposal-service. */
+/** Fetches published proposals, their titles and their authors from proposal-service. */
 @NullMarked
 package com.rechain.dao.voting.box.proposal;
 

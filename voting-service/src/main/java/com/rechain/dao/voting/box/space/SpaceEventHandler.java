@@ -11,6 +11,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the visibility of spaces from the events of user-service. An older event never overwrites
@@ -35,6 +37,9 @@ public class SpaceEventHandler implements EventHandler {
         this.invalidations = invalidations;
         this.payloads = payloads;
     }
+
+    /** The fields that both events share. The version is null when the space is created. */
+    record SpaceVisibilityEvent(UUID spaceId, String visibility, @Nullable Long version) {}
 
     @Override
     public Set<String> types() {

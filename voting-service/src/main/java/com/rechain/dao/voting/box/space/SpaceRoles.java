@@ -5,8 +5,9 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
+import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.VotingProblem;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -39,9 +40,15 @@ public class SpaceRoles {
         };
     }
 
+    /** Like {@link #checkRole}, but throws the error. */
+    public void requireRole(UUID spaceId, UUID userId, SpaceRole minRole, String forbidden) {
+        Optional<Problem> refusal = checkRole(spaceId, userId, minRole, forbidden);
+        if (refusal.isPresent()) {
+            throw new ProblemException(refusal.get());
+        }
+    }
+
     public static Problem membershipUnavailable() {
-        return PlatformProblem.UNAVAILABLE
-                .with("Memberships cannot be checked at the moment. Try again.")
-                .retryAfter(Duration.ofSeconds(1));
+        return VotingProblem.unavailable("Memberships cannot be checked at the moment. Try again.");
     }
 }

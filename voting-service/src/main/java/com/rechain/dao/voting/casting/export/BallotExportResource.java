@@ -1,16 +1,13 @@
 package com.rechain.dao.voting.casting.export;
 
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.TitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -19,7 +16,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -47,21 +43,18 @@ public class BallotExportResource {
     private final HiddenTallyCheck hiddenTallyCheck;
     private final BallotTables ballots;
     private final TableDownloads downloads;
-    private final CurrentCaller caller;
 
     BallotExportResource(
             BoxAccess access,
             TitleLookup titles,
             HiddenTallyCheck hiddenTallyCheck,
             BallotTables ballots,
-            TableDownloads downloads,
-            CurrentCaller caller) {
+            TableDownloads downloads) {
         this.access = access;
         this.titles = titles;
         this.hiddenTallyCheck = hiddenTallyCheck;
         this.ballots = ballots;
         this.downloads = downloads;
-        this.caller = caller;
     }
 
     @GET
@@ -145,13 +138,12 @@ public class BallotExportResource {
 
     private Response whenVisible(
             UUID proposalId, boolean withNames, Function<TableContent, Response> answer) {
-        Optional<Box> box = access.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return hiddenTallyCheck
-                .refusalOfBallots(box.get())
-                .map(ProblemResponses::of)
-                .orElseGet(() -> answer.apply(ballots.of(box.get(), withNames)));
+        return access.ifVisible(
+                proposalId,
+                box ->
+                        hiddenTallyCheck
+                                .refusalOfBallots(box)
+                                .map(ProblemResponses::of)
+                                .orElseGet(() -> answer.apply(ballots.of(box, withNames))));
     }
 }

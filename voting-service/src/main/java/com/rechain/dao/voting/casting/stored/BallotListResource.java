@@ -7,7 +7,6 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -21,7 +20,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -81,14 +79,13 @@ public class BallotListResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
-        Optional<Box> box = access.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return hiddenTallyCheck
-                .refusalOfBallots(box.get())
-                .map(ProblemResponses::of)
-                .orElseGet(() -> page(box.get(), largestFirst, size, cursor));
+        return access.ifVisible(
+                proposalId,
+                box ->
+                        hiddenTallyCheck
+                                .refusalOfBallots(box)
+                                .map(ProblemResponses::of)
+                                .orElseGet(() -> page(box, largestFirst, size, cursor)));
     }
 
     private Response page(Box box, boolean largestFirst, int size, @Nullable String cursor) {

@@ -1,11 +1,10 @@
 package com.rechain.dao.voting.casting.stored;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.VoterView;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -13,11 +12,9 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -66,11 +63,7 @@ public class BallotStatusResource {
     @Problems("not-found: no such proposal, or you may not see it")
     public Response status(@PathParam("id") UUID proposalId) {
         UUID voterId = caller.require().userId();
-        return boxes.find(proposalId, Optional.of(voterId))
-                .map(box ->
-                        Response.ok(statuses.find(box, voterId))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                .build())
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(
+                proposalId, box -> UncachedResponses.ok(statuses.find(box, voterId)));
     }
 }

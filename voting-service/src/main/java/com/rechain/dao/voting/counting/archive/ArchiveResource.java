@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.counting.archive;
 
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -46,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}/ballots/export")
 @Tag(name = "votes")
 @RunOnVirtualThread
+@Problems("not-found: no such proposal, or you may not see it")
 public class ArchiveResource {
 
     private final BoxAccess boxes;
@@ -55,7 +55,6 @@ public class ArchiveResource {
     private final TitleLookup titles;
     private final ArchiveTitles names;
     private final AuditAccess auditors;
-    private final CurrentCaller caller;
 
     ArchiveResource(
             BoxAccess boxes,
@@ -64,8 +63,7 @@ public class ArchiveResource {
             MissingResultProblems missingResultProblems,
             TitleLookup titles,
             ArchiveTitles names,
-            AuditAccess auditors,
-            CurrentCaller caller) {
+            AuditAccess auditors) {
         this.names = names;
         this.auditors = auditors;
         this.boxes = boxes;
@@ -73,7 +71,6 @@ public class ArchiveResource {
         this.archives = archives;
         this.missingResultProblems = missingResultProblems;
         this.titles = titles;
-        this.caller = caller;
     }
 
     @GET
@@ -91,7 +88,6 @@ public class ArchiveResource {
                     @Content(
                             mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @Problems("not-found: no such proposal, or you may not see it")
     @Problems("result-not-ready, with endsAt")
     @Problems("no-result: the vote was canceled, or is one of a rehearsal")
     @Problems("result-sealed: hidden until voting closes, and not certified yet")
@@ -109,23 +105,17 @@ public class ArchiveResource {
                             description =
                                     "What follows the # in an auditor's link. It takes the place of a sign-in.")
                     @Nullable String link) {
-        Optional<Box> box =
-                link == null
-                        ? boxes.find(proposalId, caller.userId())
-                        : auditors.findVote(link, proposalId);
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return reads.read(connection -> ResultRows.find(connection, proposalId))
-                .map(result ->
-                        download(
-                                new VoteArchives.Subject(
-                                        box.get(),
-                                        result.outcome(),
-                                        result.document(),
-                                        VoteRecord.Kind.RESULT),
-                                since))
-                .orElseGet(() -> ProblemResponses.of(missingResultProblems.why(box.get())));
+        return link == null
+                ? boxes.ifVisible(proposalId, box -> downloadCertified(box, since))
+                : auditors.findVote(link, proposalId)
+                        .map(box -> downloadCertified(box, since))
+                        .orElseGet(CacheableResponses::noProposal);
+    }
+
+    private Response downloadCertified(Box box, @Nullable Long since) {
+        return reads.read(connection -> ResultRows.find(connection, box.proposalId()))
+                .map(result -> download(VoteArchives.Subject.certified(box, result), since))
+                .orElseGet(() -> ProblemResponses.of(missingResultProblems.why(box)));
     }
 
     @GET
@@ -142,7 +132,6 @@ public class ArchiveResource {
                     @Content(
                             mediaType = ArchiveResponses.ZIP,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @Problems("not-found: no such proposal, or you may not see it")
     @Problems("state-conflict: the vote does not wait for trustees")
     @Problems(
             "unavailable: the totals are not in the log yet; repeat the request after Retry-After")
@@ -152,15 +141,16 @@ public class ArchiveResource {
                     @Parameter(description = "The size of an earlier checkpoint")
                     @Min(0)
                     @Nullable Long since) {
-        return boxes.find(proposalId, caller.userId())
-                .map(box ->
-                        reads.read(connection -> encrypted(connection, box))
-                                .map(subject -> download(subject, since))
-                                .orElseGet(() ->
-                                        ProblemResponses.of(
-                                                PlatformProblem.STATE_CONFLICT.with(
-                                                        "This vote does not wait for trustees to open its result."))))
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(proposalId, box -> downloadEncrypted(box, since));
+    }
+
+    private Response downloadEncrypted(Box box, @Nullable Long since) {
+        return reads.read(connection -> encrypted(connection, box))
+                .map(subject -> download(subject, since))
+                .orElseGet(() ->
+                        ProblemResponses.of(
+                                PlatformProblem.STATE_CONFLICT.with(
+                                        "This vote does not wait for trustees to open its result.")));
     }
 
     private static Optional<VoteArchives.Subject> encrypted(Connection connection, Box box)

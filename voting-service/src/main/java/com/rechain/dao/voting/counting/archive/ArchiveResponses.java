@@ -3,11 +3,10 @@ package com.rechain.dao.voting.counting.archive;
 import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.voting.VotingProblem;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
-import java.time.Duration;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -30,8 +29,7 @@ public final class ArchiveResponses {
 
     public static Response notLoggedYet() {
         return ProblemResponses.of(
-                PlatformProblem.UNAVAILABLE
-                        .with("The result is not in the public log yet. Try again in a second.")
-                        .retryAfter(Duration.ofSeconds(1)));
+                VotingProblem.unavailable(
+                        "The result is not in the public log yet. Try again in a second."));
     }
 }

@@ -14,6 +14,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
+import com.rechain.dao.voting.counting.result.StoredResult;
 import com.rechain.dao.voting.log.LogReads;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
@@ -74,6 +75,10 @@ public class VoteArchives {
      * @param last the vote's last log record, which the checkpoint must cover
      */
     public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
+        public static Subject certified(Box box, StoredResult result) {
+            return new Subject(box, result.outcome(), result.document(), VoteRecord.Kind.RESULT);
+        }
+
         public UUID proposalId() {
             return box.proposalId();
         }

@@ -56,7 +56,8 @@ public class ResultPublisher implements ResultCertifier {
         if (!BoxRows.close(connection, proposalId, outcome)) {
             return false;
         }
-        String document = ResultDocument.of(box, row, eligible, electorate.merkleRoot(), ruling);
+        String document =
+                ResultDocument.frame(box, row).document(eligible, electorate.merkleRoot(), ruling);
         StoredResult result =
                 new StoredResult(
                         proposalId, outcome, document, Sha256.hex(document), clock.instant());

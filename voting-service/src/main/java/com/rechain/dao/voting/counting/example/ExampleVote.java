@@ -55,7 +55,6 @@ record ExampleVote(SystemName system, String rules, String ballots) {
         return choices().get(0);
     }
 
-    /** The certified document. */
     String document() {
         List<String> options = options();
         Rules complete =

@@ -2,15 +2,13 @@ package com.rechain.dao.voting.counting.explanation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.rules.Comparison;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
 /**
- * A step in the explanation of a result: a threshold ("bar") such as the quorum. It is reached if
- * {@code measured × denominator} is more than, or at least, {@code whole × numerator}.
+ * A step in the explanation of a result: a threshold such as the quorum. It is reached if {@code
+ * measured × denominator} is more than, or at least, {@code whole × numerator}.
  *
  * @param base what was measured
  * @param left the first product
@@ -29,26 +27,19 @@ record BarStep(
         String right,
         boolean holds)
         implements Step {
-    private static final Map<String, StepCode> FIELDS = fields();
-
-    /** The thresholds of a document, in the order in which they are explained. */
-    private static Map<String, StepCode> fields() {
-        Map<String, StepCode> fields = new LinkedHashMap<>();
-        fields.put("quorum", StepCode.QUORUM);
-        fields.put("veto", StepCode.VETO);
-        fields.put("approval", StepCode.APPROVAL);
-        fields.put("minimumApproval", StepCode.MINIMUM_APPROVAL);
-        return fields;
-    }
+    /** The fields of a result with thresholds, in the order in which they are explained. */
+    private static final List<Map.Entry<String, StepCode>> FIELDS =
+            List.of(
+                    Map.entry("quorum", StepCode.QUORUM),
+                    Map.entry("veto", StepCode.VETO),
+                    Map.entry("approval", StepCode.APPROVAL),
+                    Map.entry("minimumApproval", StepCode.MINIMUM_APPROVAL));
 
     static List<BarStep> all(JsonNode result) {
-        List<BarStep> bars = new ArrayList<>();
-        FIELDS.forEach((field, code) -> {
-            if (result.has(field)) {
-                bars.add(of(code, result.path(field)));
-            }
-        });
-        return bars;
+        return FIELDS.stream()
+                .filter(field -> result.has(field.getKey()))
+                .map(field -> of(field.getValue(), result.path(field.getKey())))
+                .toList();
     }
 
     private static BarStep of(StepCode code, JsonNode bar) {

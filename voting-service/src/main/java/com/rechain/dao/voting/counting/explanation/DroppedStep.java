@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.outcome.Trace.Drop;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.StreamSupport;
 
 /**
  * A step in the explanation of a result: an option lost against the default option, which stands
@@ -13,9 +12,7 @@ import java.util.stream.StreamSupport;
 record DroppedStep(int choice, String label, Drop by) implements Step {
 
     static List<DroppedStep> all(JsonNode result) {
-        return StreamSupport.stream(result.path("dropped").spliterator(), false)
-                .map(drop -> of(result, drop))
-                .toList();
+        return result.path("dropped").valueStream().map(drop -> of(result, drop)).toList();
     }
 
     private static DroppedStep of(JsonNode result, JsonNode drop) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.outcome.Trace.Answer;
 import com.rechain.dao.tally.rules.Method.TieBreak;
 import java.util.List;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +25,7 @@ record OfferStep(
         implements Step {
 
     static List<OfferStep> all(JsonNode result) {
-        return StreamSupport.stream(result.path("spending").spliterator(), false)
-                .map(offer -> of(result, offer))
-                .toList();
+        return result.path("spending").valueStream().map(offer -> of(result, offer)).toList();
     }
 
     private static OfferStep of(JsonNode result, JsonNode offer) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +66,7 @@ record RoundStep(
     }
 
     private static List<Standing> standing(JsonNode result, JsonNode standing) {
-        return StreamSupport.stream(standing.spliterator(), false)
+        return standing.valueStream()
                 .map(one -> {
                     int choice = one.path("choice").asInt();
                     return new Standing(

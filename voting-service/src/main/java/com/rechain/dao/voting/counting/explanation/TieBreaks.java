@@ -2,8 +2,6 @@ package com.rechain.dao.voting.counting.explanation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.rules.Method.TieBreak;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and describes the rule that broke a tie, for the explanation of a result. */
@@ -47,7 +45,8 @@ final class TieBreaks {
                 last.has("transfer")
                         ? last.at("/transfer/choice").asInt()
                         : last.at("/eliminated/0").asInt();
-        return stream(last.path("standing"))
+        return last.path("standing")
+                .valueStream()
                 .map(standing -> standing.path("choice").asInt())
                 .anyMatch(other -> other != picked && isTiedUpTo(rounds, round, picked, other));
     }
@@ -63,14 +62,10 @@ final class TieBreaks {
     }
 
     private static String weight(JsonNode standing, int option) {
-        return stream(standing)
+        return standing.valueStream()
                 .filter(one -> one.path("choice").asInt() == option)
                 .map(one -> one.path("weight").asText())
                 .findFirst()
                 .orElse("");
-    }
-
-    private static Stream<JsonNode> stream(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false);
     }
 }

@@ -1,11 +1,8 @@
 package com.rechain.dao.voting.counting.result;
 
-import com.rechain.dao.tally.outcome.Eligibility;
-import com.rechain.dao.tally.outcome.Ruling;
 import com.rechain.dao.tally.record.CertifiedResult;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the canonical result. The same rules, electorate and ballots always give the same bytes,
@@ -13,15 +10,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResultDocument {
     private ResultDocument() {}
-
-    public static String of(
-            Box box,
-            BoxStatus row,
-            Eligibility eligible,
-            @Nullable String electorateRoot,
-            Ruling ruling) {
-        return frame(box, row).document(eligible, electorateRoot, ruling);
-    }
 
     public static CertifiedResult frame(Box box, BoxStatus row) {
         return new CertifiedResult(

@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.counting.result;
 
 import com.rechain.dao.platform.cache.response.PageParts;
+import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.domain.weight.WeightScale;
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
@@ -53,7 +53,6 @@ public class ResultResource {
     private final MissingResultProblems missing;
     private final TableDownloads downloads;
     private final TitleLookup titles;
-    private final CurrentCaller caller;
     private final MemoryFirst memory;
     private final PageParts parts;
 
@@ -65,7 +64,6 @@ public class ResultResource {
             MissingResultProblems missing,
             TableDownloads downloads,
             TitleLookup titles,
-            CurrentCaller caller,
             MemoryFirst memory,
             PageParts parts) {
         this.parts = parts;
@@ -77,7 +75,6 @@ public class ResultResource {
         this.missing = missing;
         this.downloads = downloads;
         this.titles = titles;
-        this.caller = caller;
     }
 
     @GET
@@ -99,23 +96,19 @@ public class ResultResource {
             @PathParam("id") UUID proposalId,
             @QueryParam("explain") @DefaultValue("false") boolean explain,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
-        return memory.answer(() -> find(proposalId, explain, known));
+        return memory.answer(() -> boxes.ifVisible(proposalId, box -> find(box, explain, known)));
     }
 
-    private Response find(UUID proposalId, boolean explain, @Nullable String known) {
-        Optional<Box> box = boxes.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
+    private Response find(Box box, boolean explain, @Nullable String known) {
+        Optional<PreparedResponse> found = results.find(box.proposalId(), explain);
+        if (found.isEmpty()) {
+            return ProblemResponses.of(missing.why(box));
         }
-        return results.find(proposalId, explain)
-                .map(result -> {
-                    parts.forMembers(
-                            box.get().spaceId(),
-                            result.validUntil(),
-                            List.of(ResultService.tag(proposalId)));
-                    return responses.of(box.get(), result, known);
-                })
-                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+        parts.forMembers(
+                box.spaceId(),
+                found.get().validUntil(),
+                List.of(ResultService.tag(box.proposalId())));
+        return responses.of(box, found.get(), known);
     }
 
     @GET
@@ -148,13 +141,12 @@ public class ResultResource {
                                             defaultValue = "csv"))
                     @Nullable String format) {
         TableFormat wanted = TableFormat.of(format);
-        Optional<Box> box = boxes.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return reads.read(connection -> ResultRows.find(connection, proposalId))
-                .map(result -> file(box.get(), result, wanted))
-                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+        return boxes.ifVisible(
+                proposalId,
+                box ->
+                        reads.read(connection -> ResultRows.find(connection, proposalId))
+                                .map(result -> file(box, result, wanted))
+                                .orElseGet(() -> ProblemResponses.of(missing.why(box))));
     }
 
     private Response file(Box box, StoredResult result, TableFormat format) {

@@ -3,7 +3,6 @@ package com.rechain.dao.voting.counting.result;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.http.Caching;
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -12,7 +11,6 @@ import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.TitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -43,21 +41,18 @@ public class VoteFileResource {
     private final VoteFiles files;
     private final MissingResultProblems missing;
     private final TitleLookup titles;
-    private final CurrentCaller caller;
 
     VoteFileResource(
             BoxAccess boxes,
             PrimaryFirstReads reads,
             VoteFiles files,
             MissingResultProblems missing,
-            TitleLookup titles,
-            CurrentCaller caller) {
+            TitleLookup titles) {
         this.boxes = boxes;
         this.reads = reads;
         this.files = files;
         this.missing = missing;
         this.titles = titles;
-        this.caller = caller;
     }
 
     @GET
@@ -80,18 +75,18 @@ public class VoteFileResource {
     @Problems("secret-vote: no ballot can be read")
     @Problems("result-sealed: hidden until voting closes, and not certified yet")
     public Response voteFile(@PathParam("id") UUID proposalId) {
-        Optional<Box> box = boxes.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        if (box.get().rules().isSecret()) {
-            return ProblemResponses.of(missing.secret(box.get()));
+        return boxes.ifVisible(proposalId, this::downloadIfCertified);
+    }
+
+    private Response downloadIfCertified(Box box) {
+        if (box.rules().isSecret()) {
+            return ProblemResponses.of(missing.secret(box));
         }
         Versioned<Optional<StoredResult>> result =
-                reads.read(0, connection -> ResultRows.find(connection, proposalId));
+                reads.read(0, connection -> ResultRows.find(connection, box.proposalId()));
         return result.value()
-                .map(certified -> download(box.get(), certified, result.version()))
-                .orElseGet(() -> ProblemResponses.of(missing.why(box.get())));
+                .map(certified -> download(box, certified, result.version()))
+                .orElseGet(() -> ProblemResponses.of(missing.why(box)));
     }
 
     private Response download(Box box, StoredResult result, long requiredMicros) {

@@ -28,7 +28,6 @@ final class AnnouncementRows {
             WHERE proposal_id = ? AND announced_at <= ? AND fingerprint <> ?\
             """;
 
-    // The counters and the last announced fingerprint of many proposals.
     private static final String STANDING =
             """
             SELECT c.proposal_id, c.choice, SUM(c.weight), SUM(c.ballots), MIN(a.fingerprint)

@@ -1,9 +1,7 @@
 package com.rechain.dao.voting.counting.tally;
 
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.access.HiddenTallyCheck;
@@ -16,7 +14,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -33,19 +30,16 @@ public class TallyResource {
     private final HiddenTallyCheck hiddenTallyCheck;
     private final TallyService tallies;
     private final CacheableResponses responses;
-    private final CurrentCaller caller;
 
     TallyResource(
             BoxAccess access,
             HiddenTallyCheck hiddenTallyCheck,
             TallyService tallies,
-            CacheableResponses responses,
-            CurrentCaller caller) {
+            CacheableResponses responses) {
         this.access = access;
         this.hiddenTallyCheck = hiddenTallyCheck;
         this.tallies = tallies;
         this.responses = responses;
-        this.caller = caller;
     }
 
     @GET
@@ -63,13 +57,12 @@ public class TallyResource {
     public Response tally(
             @PathParam("id") UUID proposalId,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String known) {
-        Optional<Box> box = access.find(proposalId, caller.userId());
-        if (box.isEmpty()) {
-            return CacheableResponses.noProposal();
-        }
-        return hiddenTallyCheck
-                .refusal(box.get(), "tally")
-                .map(ProblemResponses::of)
-                .orElseGet(() -> responses.of(box.get(), tallies.tally(box.get()), known));
+        return access.ifVisible(
+                proposalId,
+                box ->
+                        hiddenTallyCheck
+                                .refusal(box, "tally")
+                                .map(ProblemResponses::of)
+                                .orElseGet(() -> responses.of(box, tallies.tally(box), known)));
     }
 }

@@ -83,15 +83,13 @@ public class TallyService {
 
     private Versioned<Optional<PreparedResponse>> load(UUID proposalId, long required) {
         Optional<Box> box = boxes.find(proposalId);
-        return box.isPresent()
-                ? load(box.get(), required)
-                : new Versioned<>(Loader.NOT_TO_BE_KEPT, Optional.empty());
-    }
-
-    private Versioned<Optional<PreparedResponse>> load(Box box, long required) {
-        TallyReading read = read(box, required);
+        if (box.isEmpty()) {
+            return new Versioned<>(Loader.NOT_TO_BE_KEPT, Optional.empty());
+        }
+        TallyReading read = read(box.get(), required);
         return new Versioned<>(
-                read.version(), Optional.of(responses.forEveryone(box.spaceId(), read.view())));
+                read.version(),
+                Optional.of(responses.forEveryone(box.get().spaceId(), read.view())));
     }
 
     /** Reads the tally without a cache, with every commit up to {@code required} (microseconds). */

@@ -29,19 +29,16 @@ public final class LogNodeRows {
     public record Node(int level, long position, String hash) {}
 
     public static void add(Connection connection, List<Node> nodes) throws SQLException {
-        Sql insert = Sql.of(ADD);
-        String separator = "";
-        for (Node node : nodes) {
-            insert.add(separator)
-                    .add(
-                            "(?, ?, ?, ?)",
-                            0,
-                            node.level(),
-                            node.position(),
-                            HexFormat.of().parseHex(node.hash()));
-            separator = ", ";
-        }
-        insert.update(connection);
+        Sql.of(ADD)
+                .rows(
+                        nodes,
+                        node ->
+                                Sql.row(
+                                        0,
+                                        node.level(),
+                                        node.position(),
+                                        HexFormat.of().parseHex(node.hash())))
+                .update(connection);
     }
 
     /** The hashes of a tile, as far as they exist. */

@@ -1,9 +1,9 @@
 package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorReads;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import com.rechain.dao.voting.meeting.floor.FloorView;
 import com.rechain.dao.voting.meeting.request.OfficerText;
 import io.quarkus.security.Authenticated;
@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no such meeting, or you may not see it")
 public class ChairResource {
     private final FloorAccess access;
     private final ChairService chair;
@@ -74,13 +75,12 @@ public class ChairResource {
             operationId = "callItem",
             summary = "Puts an item or an amendment before the meeting")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: it is over, or postal")
     @Problems("vote-open, with proposalId")
     public Response call(@PathParam("id") UUID meetingId, @NotNull CallItemRequest request) {
         chair.call(access.requireLeader(meetingId), request.subjectId());
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 
     @POST
@@ -92,7 +92,6 @@ public class ChairResource {
             description =
                     "Publishes it as a proposal, and freezes its electorate with the meeting's proxies. It is open for two hours, or until the chair closes it. A vote with heldAt takes only the tellers' sheet. While the subject's last vote has no outcome, the response has that vote.")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("forbidden: you are not the chair; with heldAt, you are no officer")
     @Problems("meeting-state: it has ended, or is postal")
     @Problems("vote-open, with proposalId")
@@ -111,7 +110,7 @@ public class ChairResource {
                         : access.requireOfficer(meetingId),
                 access.userId(),
                 request);
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 
     @POST
@@ -135,7 +134,7 @@ public class ChairResource {
                 proposalId,
                 access.userId(),
                 OfficerText.required("reason", request.reason()));
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 
     @POST
@@ -145,14 +144,13 @@ public class ChairResource {
             operationId = "extendMeeting",
             summary = "Gives all votes of a postal meeting a later end")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("forbidden: you are not the chair")
     @Problems("meeting-state: it is not postal, or its votes are not open")
     @Problems("state-conflict: a vote has just ended")
     public Response extend(
             @PathParam("id") UUID meetingId, @NotNull @Valid MeetingExtensionRequest request) {
         chair.extend(access.requireChair(meetingId), access.userId(), request.endsAt());
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 
     @POST
@@ -163,26 +161,24 @@ public class ChairResource {
             description =
                     "Until the minutes are finished, officers can still enter what happened on paper.")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: it was called off")
     @Problems("vote-undecided: a postal vote has no outcome yet")
     @Problems("vote-open, with proposalId")
     public Response end(@PathParam("id") UUID meetingId) {
         chair.end(access.requireLeader(meetingId), access.userId());
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 
     @DELETE
     @Path("/end")
     @Operation(operationId = "resumeMeeting", summary = "Resumes a meeting that was ended")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: its minutes are finished, or it was called off")
     @Problems("meeting-full")
     public Response resume(@PathParam("id") UUID meetingId) {
         chair.resume(access.requireLeader(meetingId), access.userId());
-        return FloorResponses.of(reads.view(meetingId));
+        return UncachedResponses.ok(reads.view(meetingId));
     }
 }

@@ -1,7 +1,6 @@
 package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
-import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -18,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -42,22 +42,12 @@ class PostalRepeatCheck {
      * Checks the item's votes so far. proposal-service checks the office, the kind and the time.
      */
     void requireAllowed(FloorState floor, MeetingsApi.Opening opening) {
+        Optional<MeetingItem> item = floor.meeting().item(opening.subjectId());
         List<Box> votes =
-                floor
-                        .meeting()
-                        .item(opening.subjectId())
-                        .map(MeetingItem::votes)
-                        .orElse(List.of())
-                        .stream()
-                        .map(MeetingVote::proposalId)
-                        .flatMap(id -> boxes.find(id).stream())
+                item.map(MeetingItem::votes).orElse(List.of()).stream()
+                        .flatMap(vote -> boxes.find(vote.proposalId()).stream())
                         .toList();
-        Set<UUID> excluded =
-                Set.copyOf(
-                        floor.meeting()
-                                .item(opening.subjectId())
-                                .map(MeetingItem::nextExcluded)
-                                .orElse(List.of()));
+        Set<UUID> excluded = Set.copyOf(item.map(MeetingItem::nextExcluded).orElse(List.of()));
         if (!excluded.equals(Set.copyOf(opening.excluded()))
                 || !primary.call(
                         connection -> allowsRepeat(connection, opening.subjectId(), votes))) {

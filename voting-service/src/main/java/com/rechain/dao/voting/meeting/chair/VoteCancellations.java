@@ -6,6 +6,7 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -15,7 +16,6 @@ import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.meeting.floor.OutcomeReports;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -56,9 +56,8 @@ class VoteCancellations {
                 primary.call(connection -> BoxRows.status(connection, proposalId))
                         .orElseThrow(() ->
                                 new ProblemException(
-                                        PlatformProblem.UNAVAILABLE
-                                                .with("The vote is still being opened. Try again.")
-                                                .retryAfter(Duration.ofSeconds(1))));
+                                        VotingProblem.unavailable(
+                                                "The vote is still being opened. Try again.")));
         if (status.state() != BoxState.CANCELED) {
             throw new ProblemException(
                     PlatformProblem.STATE_CONFLICT.with(

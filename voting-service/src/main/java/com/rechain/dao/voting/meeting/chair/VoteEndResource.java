@@ -4,14 +4,13 @@ import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -44,6 +43,11 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems(
+        "forbidden: you are not the chair of its meeting; without a meeting, you are no owner or admin")
+@Problems("not-found: no such proposal, or you are no member of its space")
+@Problems("state-conflict: the vote is not open, or lacks the rule")
+@Problems("meeting-state: its meeting is postal")
 public class VoteEndResource {
     private final BoxAccess boxes;
     private final FloorAccess access;
@@ -85,14 +89,9 @@ public class VoteEndResource {
             description =
                     "For votes with the rule ending.chair. It never makes the end later. The move goes into the public log.")
     @APIResponseSchema(value = VoteEnds.VoteEnd.class, responseDescription = "The new end")
-    @Problems(
-            "forbidden: you are not the chair of its meeting; without a meeting, you are no owner or admin")
-    @Problems("not-found: no such proposal, or you are no member of its space")
-    @Problems("state-conflict: the vote is not open, or lacks the rule")
-    @Problems("meeting-state: its meeting is postal")
     public Response close(
             @PathParam("id") UUID proposalId, @NotNull @Valid CloseVoteRequest request) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 ends.close(
                         requireChairedBox(proposalId),
                         access.userId(),
@@ -108,15 +107,10 @@ public class VoteEndResource {
             description =
                     "For votes with the rule ending.chair. It also undoes a close before its end. The move goes into the public log.")
     @APIResponseSchema(value = VoteEnds.VoteEnd.class, responseDescription = "The new end")
-    @Problems(
-            "forbidden: you are not the chair of its meeting; without a meeting, you are no owner or admin")
-    @Problems("not-found: no such proposal, or you are no member of its space")
-    @Problems("state-conflict: the vote is not open, or lacks the rule")
-    @Problems("meeting-state: its meeting is postal")
     public Response extend(@PathParam("id") UUID proposalId, @NotNull ExtendVoteRequest request) {
         Box box = requireChairedBox(proposalId);
         Instant endsAt = request.endsAt();
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 endsAt == null
                         ? ends.keepOpen(box, access.userId())
                         : ends.extend(box, access.userId(), endsAt));
@@ -131,15 +125,12 @@ public class VoteEndResource {
                                                 "There is no such proposal.")));
         MeetingPart part = box.meeting();
         if (part == null) {
-            Optional<Problem> refusal =
-                    roles.checkRole(
-                            box.spaceId(),
-                            access.userId(),
-                            SpaceRole.ADMIN,
-                            "Only owners and admins close or extend a vote.");
-            if (refusal.isPresent()) {
-                throw new ProblemException(refusal.get());
-            }
+            roles.requireRole(
+                    box.spaceId(),
+                    access.userId(),
+                    SpaceRole.ADMIN,
+                    "Only owners and admins close or extend a vote.");
+
         } else {
             FloorState floor = access.requireChair(part.meetingId());
             if (floor.isPostal()) {

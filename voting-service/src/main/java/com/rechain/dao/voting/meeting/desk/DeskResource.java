@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no such meeting, or you may not see it")
 public class DeskResource {
     private final FloorAccess access;
     private final Floors floors;
@@ -59,10 +60,9 @@ public class DeskResource {
     @Operation(operationId = "getDesk", summary = "The members who are in, and all proxies")
     @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
     @Problems("forbidden: you are no officer, owner or admin")
-    @Problems("not-found: no such meeting, or you may not see it")
     public Response desk(@PathParam("id") UUID meetingId) {
         access.requireOfficerOrAdmin(meetingId);
-        return FloorResponses.of(views.desk(floors.read(meetingId).orElseThrow()));
+        return UncachedResponses.ok(views.desk(floors.read(meetingId).orElseThrow()));
     }
 
     @GET
@@ -72,10 +72,9 @@ public class DeskResource {
             summary = "All arrivals, departures and proxies of a meeting")
     @APIResponseSchema(value = JournalView.class, responseDescription = "The journal")
     @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     public Response journal(@PathParam("id") UUID meetingId) {
         access.requireMember(meetingId);
-        return FloorResponses.of(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
+        return UncachedResponses.ok(JournalView.of(floors.read(meetingId).orElseThrow().desk()));
     }
 
     @POST
@@ -89,14 +88,13 @@ public class DeskResource {
     @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
     @Problems("forbidden: you are no officer, or only its author can undo the entry")
     @Problems("second-officer-needed: the line would change a vote, and mayWait is missing")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it is over or postal, or has ended and heldAt is missing")
     @Problems("proxy-limit, with limit")
     @Problems("proxy-chain, with held if the giver holds proxies")
     @Problems("proxy-changed: the entry to undo has waited, and later ones follow it")
     @Problems("journal-full")
     public Response enter(@PathParam("id") UUID meetingId, @NotNull @Valid JournalRequest request) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 views.desk(
                         journal.enter(access.requireOfficer(meetingId), access.userId(), request)));
     }
@@ -111,7 +109,6 @@ public class DeskResource {
     @APIResponseSchema(value = DeskView.class, responseDescription = "The desk")
     @Problems("forbidden: you are no officer")
     @Problems("second-officer-needed: you have entered one of them")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it is over")
     @Problems("proxy-changed")
     @Problems("proxy-chain, with held if the giver holds proxies")
@@ -120,7 +117,7 @@ public class DeskResource {
     public Response confirm(
             @PathParam("id") UUID meetingId, @NotNull @Valid ProxyConfirmationRequest request) {
         FloorState floor = access.requireOfficer(meetingId);
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 views.desk(
                         Boolean.TRUE.equals(request.discard())
                                 ? journal.discard(floor, access.userId(), request.numbers())

@@ -1,9 +1,9 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.meeting.FloorState;
@@ -20,7 +20,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -225,9 +224,7 @@ class JournalService {
             Thread.currentThread().interrupt();
         }
         throw new ProblemException(
-                PlatformProblem.UNAVAILABLE
-                        .with(
-                                "Many members are checking in at once. Nothing was stored. Try again.")
-                        .retryAfter(Duration.ofSeconds(1)));
+                VotingProblem.unavailable(
+                        "Many members are checking in at once. Nothing was stored. Try again."));
     }
 }

@@ -1,10 +1,10 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("forbidden: you are no member")
+@Problems("not-found: no such meeting, or you may not see it")
 public class MyFloorResource {
     private final FloorAccess access;
     private final Floors floors;
@@ -54,8 +56,6 @@ public class MyFloorResource {
             operationId = "getMyFloor",
             summary = "My presence, and the proxies that I have given or hold")
     @APIResponseSchema(value = MyFloorView.class, responseDescription = "My state")
-    @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     public Response mine(@PathParam("id") UUID meetingId) {
         access.requireMember(meetingId);
         return response(floors.read(meetingId).orElseThrow());
@@ -68,8 +68,6 @@ public class MyFloorResource {
             summary = "Checks me in",
             description = "It ends my proxy for later votes.")
     @APIResponseSchema(value = MyFloorView.class, responseDescription = "My state")
-    @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("join-closed")
     @Problems("journal-full")
     public Response join(@PathParam("id") UUID meetingId) {
@@ -83,8 +81,6 @@ public class MyFloorResource {
             summary = "Checks me out",
             description = "My ballots still count.")
     @APIResponseSchema(value = MyFloorView.class, responseDescription = "My state")
-    @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it has ended, or is postal")
     @Problems("journal-full")
     public Response leave(@PathParam("id") UUID meetingId) {
@@ -100,8 +96,6 @@ public class MyFloorResource {
             description =
                     "It counts from the next vote on, replaces an earlier one, and checks me out.")
     @APIResponseSchema(value = MyFloorView.class, responseDescription = "My state")
-    @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it has ended, or is postal and has begun")
     @Problems("proxy-limit, with limit")
     @Problems("proxy-chain, with held if you hold proxies")
@@ -115,8 +109,6 @@ public class MyFloorResource {
     @Path("/proxy")
     @Operation(operationId = "endMeetingProxy", summary = "Ends my proxy for later votes")
     @APIResponseSchema(value = MyFloorView.class, responseDescription = "My state")
-    @Problems("forbidden: you are no member")
-    @Problems("not-found: no such meeting, or you may not see it")
     @Problems("meeting-state: it has ended, or is postal and has begun")
     @Problems("journal-full")
     public Response endProxy(@PathParam("id") UUID meetingId) {
@@ -133,6 +125,6 @@ public class MyFloorResource {
     }
 
     private Response response(FloorState floor) {
-        return FloorResponses.of(views.mine(floor, access.userId()));
+        return UncachedResponses.ok(views.mine(floor, access.userId()));
     }
 }

@@ -130,7 +130,8 @@ public class FloorReads {
                 phase == FloorPhase.ACTIVE
                         && status.endsAt().isBefore(progress.now().plus(NEAR_END)),
                 roll.box().rules().allowsPaper()
-                        && !primary.call(connection -> SheetRows.isWaived(connection, placed.id())),
+                        && !primary.call(connection -> SheetRows.find(connection, placed.id()))
+                                .waived(),
                 vote.excluded(),
                 primary.call(connection -> WithdrawalRows.find(connection, roll.box())),
                 roll.turnout(),

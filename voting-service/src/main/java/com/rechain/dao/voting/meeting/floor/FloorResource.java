@@ -3,6 +3,7 @@ package com.rechain.dao.voting.meeting.floor;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no such meeting, or you may not see it")
 public class FloorResource {
     private final FloorAccess access;
     private final FloorReads reads;
@@ -49,9 +51,8 @@ public class FloorResource {
             summary = "The current item, the votes and the attendance of a meeting",
             description = "To follow a meeting, use its stream.")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("not-found: no such meeting, or you may not see it")
     public Response floor(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(polls.get(access.requireReader(meetingId).id()).get());
+        return UncachedResponses.ok(polls.get(access.requireReader(meetingId).id()).get());
     }
 
     @GET
@@ -62,9 +63,8 @@ public class FloorResource {
             summary = "The members who are in and have no ballot in the current vote")
     @APIResponseSchema(value = MissingVoters.class, responseDescription = "The members")
     @Problems("forbidden: you are no officer, owner or admin")
-    @Problems("not-found: no such meeting, or you may not see it")
     public Response missing(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 new MissingVoters(reads.missing(access.requireOfficerOrAdmin(meetingId).id())));
     }
 }

@@ -3,12 +3,12 @@ package com.rechain.dao.voting.meeting.record;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.counting.archive.auditor.AuditAccess;
 import com.rechain.dao.voting.counting.archive.auditor.AuditPeople;
 import com.rechain.dao.voting.counting.archive.auditor.AuditedName;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Min;
 import jakarta.ws.rs.GET;
@@ -94,7 +94,7 @@ public class AuditedMeetingResource {
         ObjectNode meeting = json.valueToTree(floor.meeting());
         meeting.withObjectProperty("details").putNull("joining");
         MeetingRecord record = records.of(floor);
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 new MinutesView(
                         meeting,
                         record,

@@ -63,7 +63,6 @@ class MeetingArchives {
         return CanonicalJson.text(meeting.notesJson());
     }
 
-    /** The response with the archive of a finished meeting. */
     public Response download(FloorState floor, long since) {
         Meeting meeting = floor.meeting();
         return prepare(floor, since)
@@ -149,10 +148,7 @@ class MeetingArchives {
     private Optional<VoteArchives.Subject> result(UUID proposalId) {
         return reads.read(connection -> ResultRows.find(connection, proposalId))
                 .map(result ->
-                        new VoteArchives.Subject(
-                                boxes.find(proposalId).orElseThrow(),
-                                result.outcome(),
-                                result.document(),
-                                VoteRecord.Kind.RESULT));
+                        VoteArchives.Subject.certified(
+                                boxes.find(proposalId).orElseThrow(), result));
     }
 }

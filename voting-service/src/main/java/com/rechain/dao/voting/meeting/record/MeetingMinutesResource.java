@@ -7,15 +7,15 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.counting.archive.auditor.AuditPeople;
 import com.rechain.dao.voting.counting.archive.auditor.AuditView;
 import com.rechain.dao.voting.counting.archive.auditor.AuditedName;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
-import com.rechain.dao.voting.secret.decryption.KeyHolders;
 import com.rechain.dao.voting.secret.decryption.SecretVoteView.KeyHolder;
+import com.rechain.dao.voting.secret.decryption.SecretVotes;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -46,7 +46,7 @@ public class MeetingMinutesResource {
     private final Floors floors;
     private final MeetingRecordService records;
     private final Boxes boxes;
-    private final KeyHolders keyHolders;
+    private final SecretVotes secretVotes;
     private final AuditPeople people;
     private final ObjectMapper json;
 
@@ -55,14 +55,14 @@ public class MeetingMinutesResource {
             Floors floors,
             MeetingRecordService records,
             Boxes boxes,
-            KeyHolders keyHolders,
+            SecretVotes secretVotes,
             AuditPeople people,
             ObjectMapper json) {
         this.access = access;
         this.floors = floors;
         this.records = records;
         this.boxes = boxes;
-        this.keyHolders = keyHolders;
+        this.secretVotes = secretVotes;
         this.people = people;
         this.json = json;
     }
@@ -103,9 +103,9 @@ public class MeetingMinutesResource {
         Map<UUID, List<KeyHolder>> trustees =
                 meeting.votes().stream()
                         .flatMap(vote -> boxes.find(vote.proposalId()).stream())
-                        .collect(Collectors.toMap(Box::proposalId, keyHolders::of));
+                        .collect(Collectors.toMap(Box::proposalId, secretVotes::keyHolders));
         trustees.values().removeIf(List::isEmpty);
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 new FactsView(
                         record,
                         people.space(meeting.spaceId()),

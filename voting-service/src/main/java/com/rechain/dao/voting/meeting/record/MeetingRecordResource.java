@@ -4,11 +4,11 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import com.rechain.dao.voting.meeting.request.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -72,7 +72,7 @@ public class MeetingRecordResource {
     @APIResponseSchema(value = MeetingRecord.class, responseDescription = "The record")
     @Problems("forbidden: you are no member")
     public Response record(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 records.of(floors.read(access.requireMember(meetingId).id()).orElseThrow()));
     }
 
@@ -89,7 +89,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are neither chair nor secretary")
     @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
     public Response finish(@PathParam("id") UUID meetingId) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 records.of(minutes.finish(access.requireLeader(meetingId), access.userId())));
     }
 
@@ -112,7 +112,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are neither chair nor secretary")
     @Problems({"meeting-state: the minutes are not finished", "meeting-full"})
     public Response add(@PathParam("id") UUID meetingId, @NotNull AddendumRequest request) {
-        return FloorResponses.of(
+        return UncachedResponses.ok(
                 records.of(
                         minutes.addAddendum(
                                 access.requireLeader(meetingId),

@@ -72,7 +72,6 @@ class RehearsalEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record RehearsalDeleted(@Nullable UUID meetingId) {}
 
     @Override

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.register;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.domain.weight.WeightScale;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Gatherers;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 public class Registers {
     private static final Logger LOG = Logger.getLogger(Registers.class);
     private static final int MAX_PEOPLE = 200_000;
-    private static final int IDS_AT_ONCE = 1_000;
 
     /** A placeholder for a register that could not be read, until its next refresh. */
     private static final Register UNKNOWN = new Register(Map.of(), WeightScale.PLAIN);
@@ -71,12 +70,9 @@ public class Registers {
                     .forEach(member -> found.put(member.id(), member));
         }
         List<ElectorateApi.RegisterEntry> added =
-                ids.stream()
-                        .distinct()
-                        .filter(id -> !found.containsKey(id))
-                        .gather(Gatherers.windowFixed(IDS_AT_ONCE))
-                        .flatMap(some -> users.registered(spaceId, new IdsRequest(some)).stream())
-                        .toList();
+                BulkCalls.of(
+                        ids.stream().filter(id -> !found.containsKey(id)).toList(),
+                        some -> users.registered(spaceId, new IdsRequest(some)));
         added.forEach(member -> found.put(member.id(), member));
         if (register != null && !added.isEmpty()) {
             cache.invalidate(spaceId);

@@ -6,8 +6,8 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -84,6 +84,6 @@ public class PaperLetterResource {
                         "Only a postal meeting that allows paper takes letters.")
                 .or(step)
                 .map(ProblemResponses::of)
-                .orElseGet(() -> FloorResponses.of(letters.read(meeting, memberId)));
+                .orElseGet(() -> UncachedResponses.ok(letters.read(meeting, memberId)));
     }
 }

@@ -9,6 +9,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import com.rechain.dao.voting.box.paper.ConfirmedSheet;
 import com.rechain.dao.voting.box.paper.Sheet;
@@ -38,12 +39,12 @@ class PaperLetters {
 
     private final Primary primary;
     private final Boxes boxes;
-    private final SheetService sheets;
+    private final InviteeService invitees;
 
-    PaperLetters(Primary primary, Boxes boxes, SheetService sheets) {
+    PaperLetters(Primary primary, Boxes boxes, InviteeService invitees) {
         this.primary = primary;
         this.boxes = boxes;
-        this.sheets = sheets;
+        this.invitees = invitees;
     }
 
     /** A row to store, and the row that the officer last saw (null if the request omits it). */
@@ -181,7 +182,7 @@ class PaperLetters {
                 connection -> choice(connection, box, memberId);
         return primary.call(find)
                 .or(() -> {
-                    sheets.admitInvitees(box);
+                    invitees.tryToAdmitAll(box);
                     return primary.call(find);
                 });
     }

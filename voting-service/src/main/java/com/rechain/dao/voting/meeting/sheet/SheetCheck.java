@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * Validates a sheet, the tellers' record of paper ballots. It has either a choice for each voter,
  * or only totals (an urn). Pure: it does not read the database.
  *
- * @param own the own weights of the electorate
  * @param flows the delegated weight, with its paths
  * @param voted the voters with a ballot of their own
  * @param admitted the voters whose paper ballot can count: those checked in, or all in a postal

@@ -7,9 +7,10 @@ import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
+import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.meeting.FloorState;
 import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorResponses;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -44,12 +45,19 @@ public class SheetResource {
     private final Boxes boxes;
     private final SheetService sheets;
     private final SheetLifecycle steps;
+    private final InviteeService invitees;
 
-    SheetResource(FloorAccess access, Boxes boxes, SheetService sheets, SheetLifecycle steps) {
+    SheetResource(
+            FloorAccess access,
+            Boxes boxes,
+            SheetService sheets,
+            SheetLifecycle steps,
+            InviteeService invitees) {
         this.access = access;
         this.boxes = boxes;
         this.sheets = sheets;
         this.steps = steps;
+        this.invitees = invitees;
     }
 
     @GET
@@ -65,7 +73,7 @@ public class SheetResource {
                 access.requireOfficerOrAdmin(meetingId),
                 proposalId,
                 (box, _) -> {
-                    sheets.admitInvitees(box);
+                    invitees.tryToAdmitAll(box);
                     return Optional.empty();
                 });
     }
@@ -87,7 +95,7 @@ public class SheetResource {
                 access.requireOfficer(meetingId),
                 proposalId,
                 (box, floor) -> {
-                    sheets.admitInvitees(box);
+                    invitees.tryToAdmitAll(box);
                     return sheets.save(box, floor.journal(), access.userId(), request);
                 });
     }
@@ -172,7 +180,7 @@ public class SheetResource {
                         "The notice of this meeting does not allow paper.")
                 .or(() -> step.apply(box, floor))
                 .map(ProblemResponses::of)
-                .orElseGet(
-                        () -> FloorResponses.of(SheetView.of(sheets.read(box, floor.journal()))));
+                .orElseGet(() ->
+                        UncachedResponses.ok(SheetView.of(sheets.read(box, floor.journal()))));
     }
 }

@@ -3,7 +3,6 @@ package com.rechain.dao.voting.meeting.sheet;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.meeting.Journal;
 import com.rechain.dao.tally.meeting.Urn;
@@ -11,7 +10,6 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.paper.Sheet;
 import com.rechain.dao.voting.box.paper.SheetEdit;
 import com.rechain.dao.voting.box.paper.SheetRows;
@@ -23,21 +21,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.jboss.logging.Logger;
 
 /** Reads and edits sheets, the tellers' records of paper ballots. */
 @ApplicationScoped
 class SheetService {
 
-    private static final Logger LOG = Logger.getLogger(SheetService.class);
-
     private final Primary primary;
-    private final InviteeService invitees;
     private final Invalidations invalidations;
 
-    SheetService(Primary primary, InviteeService invitees, Invalidations invalidations) {
+    SheetService(Primary primary, Invalidations invalidations) {
         this.primary = primary;
-        this.invitees = invitees;
         this.invalidations = invalidations;
     }
 
@@ -48,18 +41,6 @@ class SheetService {
                         box,
                         BoxRows.status(connection, box.proposalId()).orElseThrow(),
                         journal));
-    }
-
-    /**
-     * Admits invitees who have joined, so that they can get a row. A failure is only logged, so
-     * that other rows can be entered while user-service is down.
-     */
-    void admitInvitees(Box box) {
-        try {
-            invitees.admitAll(box);
-        } catch (RuntimeException e) {
-            RetryLog.failedTo("admit the invitees of " + box.proposalId(), LOG, e);
-        }
     }
 
     /**

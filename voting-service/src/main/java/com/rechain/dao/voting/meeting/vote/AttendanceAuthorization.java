@@ -96,11 +96,7 @@ class AttendanceAuthorization implements BallotAuthorization {
                                         && status.phaseAt(at) != Phase.PENDING)
                         .<SubmitOutcome>map(status ->
                                 new SubmitOutcome.Decided(
-                                        CastResponse.of(
-                                                new CastOutcome.NotOpen(
-                                                        status.nameAt(at),
-                                                        status.startsAt(),
-                                                        status.endsAt()))))
+                                        CastResponse.of(CastOutcome.NotOpen.at(at, status))))
                         .orElseGet(AttendanceAuthorization::notPresent));
     }
 

@@ -7,10 +7,10 @@ import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
@@ -19,7 +19,6 @@ import com.rechain.dao.voting.box.kind.PublicationOrder;
 import com.rechain.dao.voting.box.meeting.Floors;
 import com.rechain.dao.voting.log.store.LogPlacement;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -127,9 +126,7 @@ public class MeetingLogOrder implements PublicationOrder {
 
     private static ProblemException notLoggedYet() {
         return new ProblemException(
-                PlatformProblem.UNAVAILABLE
-                        .with(
-                                "An earlier step of the meeting is not in the public log yet. Try again.")
-                        .retryAfter(Duration.ofSeconds(1)));
+                VotingProblem.unavailable(
+                        "An earlier step of the meeting is not in the public log yet. Try again."));
     }
 }

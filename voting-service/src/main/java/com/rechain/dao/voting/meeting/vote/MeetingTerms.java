@@ -3,6 +3,7 @@ package com.rechain.dao.voting.meeting.vote;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
+import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi.ElectoratePage;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
@@ -22,11 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 
 /** The exclusions and proxies with which the electorate of a meeting's vote is frozen. */
 final class MeetingTerms implements MemberTerms {
-    private static final int IDS_AT_ONCE = 1_000;
 
     private final Box box;
     private final MeetingPart part;
@@ -98,11 +97,10 @@ final class MeetingTerms implements MemberTerms {
         Map<UUID, UUID> proxies = new HashMap<>(journalFile.journal().proxiesAt(box.startsAt()));
         proxies.values().removeAll(withWeight);
         Set<UUID> members =
-                proxies.values().stream()
-                        .distinct()
-                        .gather(Gatherers.windowFixed(IDS_AT_ONCE))
-                        .flatMap(some ->
-                                users.registered(box.spaceId(), new IdsRequest(some)).stream())
+                BulkCalls.of(
+                                proxies.values(),
+                                some -> users.registered(box.spaceId(), new IdsRequest(some)))
+                        .stream()
                         .map(ElectorateApi.RegisterEntry::id)
                         .collect(Collectors.toSet());
         proxies.values().removeAll(members);

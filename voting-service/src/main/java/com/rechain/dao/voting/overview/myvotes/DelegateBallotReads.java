@@ -28,7 +28,7 @@ class DelegateBallotReads {
         this.reads = reads;
     }
 
-    /** Filters these votes. Runs no query unless one is a token vote with visible ballots. */
+    /** Runs no query unless one of the votes is a token vote with visible ballots. */
     List<UUID> among(List<OpenVote> votes, UUID holderId) {
         Object[] ids =
                 votes.stream()

@@ -2,12 +2,11 @@ package com.rechain.dao.voting.overview.myvotes;
 
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
-import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.overview.myvotes.IneligibleVote.Reason;
 import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -72,8 +71,7 @@ public class IneligibleVotes {
 
     private static ProblemException unavailable() {
         return new ProblemException(
-                PlatformProblem.UNAVAILABLE
-                        .with("Your spaces cannot be looked up at the moment. Try again.")
-                        .retryAfter(Duration.ofSeconds(1)));
+                VotingProblem.unavailable(
+                        "Your spaces cannot be looked up at the moment. Try again."));
     }
 }

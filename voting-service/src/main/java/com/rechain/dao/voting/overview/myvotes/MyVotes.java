@@ -52,7 +52,6 @@ public class MyVotes {
         this.clock = clock;
     }
 
-    /** A ballot and the state of its vote. */
     record Cast(
             BoxStatus box,
             UUID spaceId,

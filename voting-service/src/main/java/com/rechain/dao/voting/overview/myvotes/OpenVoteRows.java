@@ -64,7 +64,6 @@ final class OpenVoteRows {
      * An open vote.
      *
      * @param vote its weight is 0 if the person is not in the electorate
-     * @param isOfHolders whether it is a vote of token holders
      */
     record OpenVote(
             PendingVote vote,

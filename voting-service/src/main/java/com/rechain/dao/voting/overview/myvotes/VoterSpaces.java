@@ -64,7 +64,6 @@ public class VoterSpaces {
         }
     }
 
-    /** The spaces in which the person has been a voter. */
     static List<UUID> of(Connection connection, UUID voterId) throws SQLException {
         return Sql.of(FIND).with(voterId).ids(connection);
     }

@@ -12,7 +12,6 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.TitleLookup;
 import com.rechain.dao.voting.box.ballot.ChoiceText;
@@ -135,12 +134,7 @@ class CastBallots implements PersonalData {
         Box box = BoxRows.read(row);
         return new Vote(
                 box,
-                new BoxStatus(
-                        box.proposalId(),
-                        BoxState.valueOf(row.getString("state")),
-                        row.getString("outcome"),
-                        box.startsAt(),
-                        Columns.instant(row, "ends_at")),
+                BoxRows.readStatus(row, box),
                 row.getString("title"),
                 Columns.instant(row, "first_cast_at"),
                 row.getString("present_weight"),

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.TitleLookup;
 import com.rechain.dao.voting.box.ballot.ChoiceText;
@@ -168,12 +167,7 @@ class VoterBallotReads {
         return new Cast(
                 new Position(Columns.instant(row, "cast_at"), box.proposalId()),
                 box,
-                new BoxStatus(
-                        box.proposalId(),
-                        BoxState.valueOf(row.getString("state")),
-                        row.getString("outcome"),
-                        box.startsAt(),
-                        Columns.instant(row, "ends_at")),
+                BoxRows.readStatus(row, box),
                 row.getString("title"),
                 row.getString("choice"),
                 row.getString("reason"),

@@ -38,9 +38,7 @@ final class StreamLimits {
     enum Admission {
         /** The stream counts until {@link #close}. */
         ADMITTED,
-        /** This instance has reached its limit of streams. */
         INSTANCE_FULL,
-        /** The caller has reached their limit of streams. */
         CALLER_FULL
     }
 

@@ -40,7 +40,6 @@ public class StreamMetrics {
         registry.gauge("dao.streams.open", streams, OpenStreams::count);
     }
 
-    /** Counts an event that is sent to one client. */
     void recordSent() {
         events.increment();
     }

@@ -40,15 +40,6 @@ public class StreamOpener {
         this.limits = new StreamLimits(config);
     }
 
-    /** The result of opening a stream. */
-    sealed interface Opening {
-        /** The stream's response can be sent. */
-        record Opened(AdmittedStream stream) implements Opening {}
-
-        /** There are too many streams. */
-        record Refused(Problem problem) implements Opening {}
-    }
-
     /**
      * Responds with a stream that begins with {@code first}, the topic's newest event. {@code
      * lastEventId} names the last event that the client has, or is empty.
@@ -64,10 +55,39 @@ public class StreamOpener {
                     ? uncached(Response.noContent())
                     : events(first.bytes().getBytes());
         }
-        return switch (open(topic, request, caller, first, lastEventId)) {
-            case Opening.Opened(AdmittedStream stream) -> events(stream);
-            case Opening.Refused(Problem problem) -> ProblemResponses.of(problem);
-        };
+        if (votes.isStopping()) {
+            return ProblemResponses.of(full());
+        }
+        Holder holder = Holder.of(caller, address(request.request()));
+        Admission admission = limits.open(holder);
+        if (admission != Admission.ADMITTED) {
+            metrics.recordRefusal(admission);
+            return ProblemResponses.of(
+                    admission == Admission.INSTANCE_FULL ? full() : callerFull());
+        }
+
+        StreamSubscriber viewer = subscriber(request, caller, lastEventId);
+        AdmittedStream stream =
+                new AdmittedStream(
+                        topic,
+                        request.response(),
+                        viewer,
+                        first,
+                        votes,
+                        () -> limits.close(holder));
+        stream.endWith(request);
+        return events(stream);
+    }
+
+    private StreamSubscriber subscriber(
+            RoutingContext request, Optional<Caller> caller, String lastEventId) {
+        Context loop = ((HttpServerRequestInternal) request.request()).context();
+        return new StreamSubscriber(
+                new HttpStreamOutput(request.response()),
+                task -> loop.runOnContext(_ -> task.run()),
+                caller,
+                lastEventId,
+                metrics::recordSent);
     }
 
     private static Response events(Object body) {
@@ -81,51 +101,6 @@ public class StreamOpener {
         return response.header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
     }
 
-    private Opening open(
-            StreamTopic topic,
-            RoutingContext request,
-            Optional<Caller> caller,
-            StreamEvent first,
-            String lastEventId) {
-        if (votes.isStopping()) {
-            return new Opening.Refused(full());
-        }
-        Holder holder = Holder.of(caller, address(request.request()));
-        Admission admission = limits.open(holder);
-        if (admission != Admission.ADMITTED) {
-            metrics.recordRefusal(admission);
-        }
-        return switch (admission) {
-            case ADMITTED -> {
-                Context loop = ((HttpServerRequestInternal) request.request()).context();
-                StreamSubscriber viewer =
-                        new StreamSubscriber(
-                                new HttpStreamOutput(request.response()),
-                                task -> loop.runOnContext(_ -> task.run()),
-                                caller,
-                                lastEventId,
-                                metrics::recordSent);
-                AdmittedStream stream =
-                        new AdmittedStream(
-                                topic,
-                                request.response(),
-                                viewer,
-                                first,
-                                votes,
-                                () -> limits.close(holder));
-                stream.endWith(request);
-                yield new Opening.Opened(stream);
-            }
-            case INSTANCE_FULL -> new Opening.Refused(full());
-            case CALLER_FULL ->
-                    new Opening.Refused(
-                            PlatformProblem.TOO_MANY_REQUESTS
-                                    .with(
-                                            "You watch too many votes at once. Close some of them, or read the tally instead.")
-                                    .retryAfter(CALLER_RETRY_AFTER));
-        };
-    }
-
     private static Problem full() {
         // The delay is random, so that clients that were refused together do not come back
         // together.
@@ -133,6 +108,13 @@ public class StreamOpener {
         return PlatformProblem.UNAVAILABLE
                 .with("Too many people are watching votes at the moment. Read the tally instead.")
                 .retryAfter(Duration.ofSeconds(seconds));
+    }
+
+    private static Problem callerFull() {
+        return PlatformProblem.TOO_MANY_REQUESTS
+                .with(
+                        "You watch too many votes at once. Close some of them, or read the tally instead.")
+                .retryAfter(CALLER_RETRY_AFTER);
     }
 
     /** The client's IP address as the gateway saw it, or else the peer's. */

@@ -16,7 +16,6 @@ final class VoteFeed {
     private volatile @Nullable StreamEvent newest;
     private volatile long deliveredNumber;
 
-    /** The source of tallies. */
     interface Source {
         /** The tally of {@code box} now, with every commit up to {@code required}. */
         StreamEvent read(Box box, long required);

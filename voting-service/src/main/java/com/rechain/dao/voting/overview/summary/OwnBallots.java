@@ -46,7 +46,7 @@ class OwnBallots {
         this.reads = reads;
     }
 
-    /** Returns a test of whether the caller has a ballot, valid for these votes. */
+    /** Returns a predicate that tells, for these votes only, whether the caller has a ballot. */
     Predicate<UUID> among(UUID callerId, List<UUID> ids) {
         long requiredMicros = freshness.required();
         Known cached = known.getIfPresent(callerId);

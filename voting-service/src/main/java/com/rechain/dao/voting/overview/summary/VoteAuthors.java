@@ -30,7 +30,6 @@ public class VoteAuthors {
         return authors.getAll(proposalIds, missing -> proposals.authors(List.copyOf(missing)));
     }
 
-    /** The author, if it is in the cache. */
     Optional<UUID> known(UUID proposalId) {
         return Optional.ofNullable(authors.getIfPresent(proposalId));
     }

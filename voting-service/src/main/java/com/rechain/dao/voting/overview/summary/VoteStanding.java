@@ -58,10 +58,7 @@ public record VoteStanding(
                         .valueStream()
                         .map(winner -> choices.get(winner.asInt() - 1))
                         .toList(),
-                shares(
-                        result.path("scores")
-                                .valueStream()
-                                .map(option -> option.path("score").asText())));
+                shares(scores(result)));
     }
 
     private static List<Integer> shares(Stream<String> decimals) {
@@ -79,10 +76,8 @@ public record VoteStanding(
 
     private static @Nullable String leading(JsonNode result, List<String> choices) {
         List<BigDecimal> scores =
-                result.path("scores")
-                        .valueStream()
-                        .map(option ->
-                                new BigDecimal(option.path("score").asText()).stripTrailingZeros())
+                scores(result)
+                        .map(score -> new BigDecimal(score).stripTrailingZeros())
                         .collect(Collectors.toCollection(ArrayList::new));
         result.at("/eligible/withdrawn")
                 .forEach(candidate -> scores.set(candidate.asInt() - 1, BigDecimal.ZERO));
@@ -90,5 +85,9 @@ public record VoteStanding(
         return best.signum() == 0 || Collections.frequency(scores, best) > 1
                 ? null
                 : choices.get(scores.indexOf(best));
+    }
+
+    private static Stream<String> scores(JsonNode result) {
+        return result.path("scores").valueStream().map(option -> option.path("score").asText());
     }
 }

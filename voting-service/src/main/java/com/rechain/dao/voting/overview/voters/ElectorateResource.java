@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.overview.voters;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -11,6 +10,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.VoterLookup;
 import com.rechain.dao.voting.box.electorate.VoterView;
@@ -22,7 +22,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -39,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}/electorate")
 @Tag(name = "votes")
 @RunOnVirtualThread
+@Problems("not-found: no such proposal, or you may not see it")
 public class ElectorateResource {
     private final BoxAccess access;
     private final Boxes boxes;
@@ -75,7 +75,6 @@ public class ElectorateResource {
                     @Content(
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = Electorate.class)))
-    @Problems("not-found: no such proposal, or you may not see it")
     public Response electorate(@PathParam("id") UUID proposalId) {
         return access.find(proposalId, caller.userId())
                 .flatMap(box -> electorates.find(box.proposalId()))
@@ -110,10 +109,7 @@ public class ElectorateResource {
         int size = PageLimit.of(limit);
         return access.find(proposalId, caller.userId())
                 .filter(this::isFrozen)
-                .map(box ->
-                        Response.ok(list.page(box, caller.userId(), size, cursor))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                .build())
+                .map(box -> UncachedResponses.ok(list.page(box, caller.userId(), size, cursor)))
                 .orElseGet(CacheableResponses::noProposal);
     }
 
@@ -157,7 +153,6 @@ public class ElectorateResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = FlowPage.class)))
     @Problems("malformed-request: limit or cursor")
-    @Problems("not-found: no such proposal, or you may not see it")
     public Response received(
             @PathParam("id") UUID proposalId,
             @PathParam("userId") UUID userId,

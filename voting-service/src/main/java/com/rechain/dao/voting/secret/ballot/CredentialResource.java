@@ -1,6 +1,5 @@
 package com.rechain.dao.voting.secret.ballot;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -8,7 +7,7 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.secret.election.ElectionKeys;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -16,7 +15,6 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -70,9 +68,7 @@ public class CredentialResource {
     @Problems("state-conflict: the vote is not secret, has not opened, or has ended")
     public Response credential(@PathParam("id") UUID proposalId) {
         UUID userId = caller.require().userId();
-        return boxes.find(proposalId, Optional.of(userId))
-                .map(box -> of(box, userId))
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(proposalId, box -> of(box, userId));
     }
 
     private Response of(Box box, UUID userId) {
@@ -92,10 +88,7 @@ public class CredentialResource {
                                 setup.trustees(),
                                 setup.record(),
                                 setup.published()))
-                .map(found ->
-                        Response.ok(found)
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                .build())
+                .map(UncachedResponses::ok)
                 .orElseGet(() ->
                         ProblemResponses.of(
                                 VotingProblem.NOT_ELIGIBLE.with(

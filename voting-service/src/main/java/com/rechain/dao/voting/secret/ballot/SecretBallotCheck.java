@@ -114,9 +114,7 @@ public class SecretBallotCheck {
         UUID proposalId = cast.box().proposalId();
         BoxStatus status = boxes.status(proposalId).orElseThrow();
         if (status.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {
-            return new CheckOutcome.Refused(
-                    new CastOutcome.NotOpen(
-                            status.nameAt(cast.receivedAt()), status.startsAt(), status.endsAt()));
+            return new CheckOutcome.Refused(CastOutcome.NotOpen.at(cast.receivedAt(), status));
         }
         Election election = credentials.election(proposalId).orElseThrow();
         Duration untilEnd = Duration.between(cast.receivedAt(), status.endsAt());

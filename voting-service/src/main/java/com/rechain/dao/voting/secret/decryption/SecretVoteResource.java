@@ -1,12 +1,11 @@
 package com.rechain.dao.voting.secret.decryption;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.secret.trustee.TrusteeGroup;
 import com.rechain.dao.voting.secret.trustee.TrusteeReminders;
 import io.quarkus.security.Authenticated;
@@ -20,7 +19,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -38,6 +36,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "votes")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems(
+        "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
 public class SecretVoteResource {
     private final BoxAccess boxes;
     private final SecretVotes votes;
@@ -69,10 +69,8 @@ public class SecretVoteResource {
             summary =
                     "Who holds the key of a secret vote, its turnout, and who has still to open its result")
     @APIResponseSchema(value = SecretVoteView.class, responseDescription = "The state")
-    @Problems(
-            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     public Response view(@PathParam("id") UUID proposalId) {
-        return withSecretVote(proposalId, vote -> uncached(vote.view()));
+        return withSecretVote(proposalId, vote -> UncachedResponses.ok(vote.view()));
     }
 
     @GET
@@ -83,11 +81,10 @@ public class SecretVoteResource {
             summary = "My encrypted share of the key, as a trustee of this vote")
     @APIResponseSchema(value = TrusteeShare.class, responseDescription = "The share")
     @Problems("forbidden: you are no trustee of this vote")
-    @Problems(
-            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     public Response share(@PathParam("id") UUID proposalId) {
         return asTrustee(
-                proposalId, (_, trustee) -> uncached(new TrusteeShare(trustee.encryptedShare())));
+                proposalId,
+                (_, trustee) -> UncachedResponses.ok(new TrusteeShare(trustee.encryptedShare())));
     }
 
     @PUT
@@ -102,8 +99,6 @@ public class SecretVoteResource {
     @APIResponse(responseCode = "204", description = "It is stored, or no longer needed")
     @Problems("malformed-request")
     @Problems("forbidden: you are no trustee of this vote")
-    @Problems(
-            "not-found: no such proposal, you may not see it, or it is no secret vote that has opened")
     @Problems("state-conflict: the totals are not added up yet, or the vote was canceled")
     @Problems("invalid-trustee-message")
     public Response open(
@@ -163,18 +158,14 @@ public class SecretVoteResource {
     }
 
     private Response withSecretVote(UUID proposalId, Function<SecretVotes.Found, Response> answer) {
-        return boxes.find(proposalId, caller.userId())
-                .map(box ->
+        return boxes.ifVisible(
+                proposalId,
+                box ->
                         votes.find(box)
                                 .map(answer)
                                 .orElseGet(() ->
                                         ProblemResponses.of(
                                                 PlatformProblem.NOT_FOUND.with(
-                                                        "This is no secret vote, or it has not opened."))))
-                .orElseGet(CacheableResponses::noProposal);
-    }
-
-    private static Response uncached(Object body) {
-        return Response.ok(body).header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+                                                        "This is no secret vote, or it has not opened."))));
     }
 }

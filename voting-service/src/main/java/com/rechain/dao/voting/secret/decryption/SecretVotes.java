@@ -32,7 +32,7 @@ import java.util.UUID;
 
 /** Reads the progress of secret votes, and accepts their trustees' partial decryptions. */
 @ApplicationScoped
-class SecretVotes {
+public class SecretVotes {
     private final PrimaryFirstReads reads;
     private final Primary primary;
     private final Clock clock;
@@ -63,6 +63,11 @@ class SecretVotes {
                     ? Optional.empty()
                     : Optional.of(read(connection, box, stored.get()));
         });
+    }
+
+    /** The vote's trustees; empty for a non-secret vote, or if only the server held the key. */
+    public List<SecretVoteView.KeyHolder> keyHolders(Box box) {
+        return find(box).map(found -> found.view().trustees()).orElse(List.of());
     }
 
     /**

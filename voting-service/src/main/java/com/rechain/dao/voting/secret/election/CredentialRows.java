@@ -31,12 +31,9 @@ public final class CredentialRows {
 
     public static void add(Connection connection, UUID proposalId, List<Listed> some)
             throws SQLException {
-        Sql insert = Sql.of(ADD);
-        for (int i = 0; i < some.size(); i++) {
-            insert.add(i == 0 ? "" : ", ")
-                    .add("(?, ?, ?)", proposalId, some.get(i).voterId, some.get(i).credential);
-        }
-        insert.update(connection);
+        Sql.of(ADD)
+                .rows(some, one -> Sql.row(proposalId, one.voterId(), one.credential()))
+                .update(connection);
     }
 
     public static int clear(Connection connection, UUID proposalId, int limit) throws SQLException {

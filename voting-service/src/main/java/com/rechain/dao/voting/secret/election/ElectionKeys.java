@@ -8,8 +8,8 @@ import java.math.BigInteger;
 import java.util.UUID;
 
 /**
- * The server's secrets for one secret vote: its part of the decryption key, and the seed ({@code
- * ofCredentials}) from which the voters' signing keys are derived.
+ * The server's secrets for one secret vote: its part of the decryption key, and the seed from which
+ * the voters' signing keys are derived.
  */
 public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
 

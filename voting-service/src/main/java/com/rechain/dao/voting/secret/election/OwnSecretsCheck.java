@@ -25,14 +25,13 @@ class OwnSecretsCheck implements ProductionCheck {
 
     @Override
     public List<Finding> findings() {
-        return Stream.concat(
-                        check("DAO_PUBLIC_LOG_SECRET", log.secret(), "sign the public log")
-                                .stream(),
+        return Stream.of(
+                        check("DAO_PUBLIC_LOG_SECRET", log.secret(), "sign the public log"),
                         check(
                                 "DAO_SECRET_BALLOTS_SECRETS",
                                 ballots.secrets().map(List::getFirst),
-                                "open the keys of secret votes")
-                                .stream())
+                                "open the keys of secret votes"))
+                .flatMap(Optional::stream)
                 .toList();
     }
 

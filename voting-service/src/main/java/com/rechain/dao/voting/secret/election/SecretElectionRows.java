@@ -7,7 +7,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -168,8 +167,7 @@ public final class SecretElectionRows {
         SortedMap<Integer, String> all = new TreeMap<>();
         Sql.of(DECRYPTIONS)
                 .with(proposalId)
-                .list(connection, row -> Map.entry(row.getInt(1), row.getString(2)))
-                .forEach(one -> all.put(one.getKey(), one.getValue()));
+                .forEach(connection, row -> all.put(row.getInt(1), row.getString(2)));
         return all;
     }
 

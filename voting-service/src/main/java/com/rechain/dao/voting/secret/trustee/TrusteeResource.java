@@ -4,7 +4,6 @@ import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -12,6 +11,7 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -27,7 +27,6 @@ import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -198,12 +197,10 @@ public class TrusteeResource {
                         .or(() -> change.apply(userId));
         return refusal.map(ProblemResponses::of)
                 .orElseGet(() ->
-                        Response.ok(
-                                        new TrusteesView(
-                                                view(spaceId, TrusteeGroup.State.READY, userId),
-                                                view(spaceId, TrusteeGroup.State.FORMING, userId)))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                                .build());
+                        UncachedResponses.ok(
+                                new TrusteesView(
+                                        view(spaceId, TrusteeGroup.State.READY, userId),
+                                        view(spaceId, TrusteeGroup.State.FORMING, userId))));
     }
 
     private TrusteesView.@Nullable Group view(UUID spaceId, TrusteeGroup.State state, UUID reader) {

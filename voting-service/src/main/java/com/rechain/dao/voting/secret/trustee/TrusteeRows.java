@@ -92,7 +92,6 @@ public final class TrusteeRows {
         return Sql.of(MOVE).with(to, spaceId, id).update(connection);
     }
 
-    /** Retires the groups of a space that are in this state. */
     static void retire(Connection connection, UUID spaceId, TrusteeGroup.State state)
             throws SQLException {
         Sql.of(RETIRE).with(spaceId, state).update(connection);

@@ -126,9 +126,7 @@ class ContractSignatureCheck {
     private Optional<CastOutcome> refusal(SubmittedBallot cast) {
         BoxStatus status = boxes.status(cast.box().proposalId()).orElseThrow();
         if (status.phaseAt(cast.receivedAt()) != Phase.ACTIVE) {
-            return Optional.of(
-                    new CastOutcome.NotOpen(
-                            status.nameAt(cast.receivedAt()), status.startsAt(), status.endsAt()));
+            return Optional.of(CastOutcome.NotOpen.at(cast.receivedAt(), status));
         }
         return electorate.isVoter(status.proposalId(), cast.voterId())
                 ? Optional.empty()

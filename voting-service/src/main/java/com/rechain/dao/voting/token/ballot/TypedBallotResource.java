@@ -13,7 +13,6 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.casting.BallotRequest;
 import com.rechain.dao.voting.casting.BallotResponses;
@@ -78,9 +77,7 @@ public class TypedBallotResource {
     @Problems("state-conflict: this is no token vote")
     @Problems("invalid-ballot, with field and rule")
     public Response typedData(@PathParam("id") UUID proposalId, BallotRequest request) {
-        return boxes.find(proposalId, caller.userId())
-                .map(box -> of(box, request))
-                .orElseGet(CacheableResponses::noProposal);
+        return boxes.ifVisible(proposalId, box -> of(box, request));
     }
 
     private Response of(Box box, BallotRequest request) {

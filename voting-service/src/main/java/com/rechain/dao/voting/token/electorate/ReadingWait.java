@@ -27,7 +27,6 @@ record ReadingWait(Instant startsAt, Instant endsAt, Duration minPause, Duration
         return !now.isBefore(deadline) || !now.isBefore(endsAt);
     }
 
-    /** The pause before the next attempt. */
     Duration pauseAt(Instant now) {
         long waited = Duration.between(startsAt, now).toMillis();
         long millis = Math.max(minPause.toMillis(), waited / PAUSE_DIVISOR);

@@ -1,15 +1,14 @@
 package com.rechain.dao.voting.token.holder;
 
-import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -30,12 +29,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 public class HolderResource {
     private final BoxAccess access;
     private final HolderLookup holders;
-    private final CurrentCaller caller;
 
-    HolderResource(BoxAccess access, HolderLookup holders, CurrentCaller caller) {
+    HolderResource(BoxAccess access, HolderLookup holders) {
         this.access = access;
         this.holders = holders;
-        this.caller = caller;
     }
 
     @GET
@@ -54,9 +51,7 @@ public class HolderResource {
     @Problems("malformed-request: address")
     @Problems("not-found: no such proposal, it has no token, or its vote has not opened")
     public Response holder(@PathParam("id") UUID proposalId, @PathParam("address") String address) {
-        return access.find(proposalId, caller.userId())
-                .map(box -> standing(box, address))
-                .orElseGet(CacheableResponses::noProposal);
+        return access.ifVisible(proposalId, box -> standing(box, address));
     }
 
     private Response standing(Box box, String text) {
@@ -71,9 +66,8 @@ public class HolderResource {
 
     private static Response malformed(Fault fault) {
         return ProblemResponses.of(
-                PlatformProblem.MALFORMED_REQUEST
-                        .with("`address`: " + fault.message())
-                        .because("address", fault.rule(), fault.message()));
+                PlatformProblem.malformed(
+                        new FieldError("address", fault.rule(), fault.message())));
     }
 
     private static Response noHolders(Box box) {

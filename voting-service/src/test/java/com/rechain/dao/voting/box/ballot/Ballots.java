@@ -45,7 +45,9 @@ public final class Ballots {
                 rules.hash(),
                 START,
                 END,
-                START);
+                START,
+                List.of(),
+                null);
     }
 
     public static BoxStatus open(Box box) {

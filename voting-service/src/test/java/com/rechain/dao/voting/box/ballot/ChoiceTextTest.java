@@ -32,7 +32,9 @@ class ChoiceTextTest {
                         rules.hash(),
                         START,
                         START.plusSeconds(600),
-                        START);
+                        START,
+                        List.of(),
+                        null);
         return ChoiceText.of(box, choice);
     }
 }

@@ -89,6 +89,8 @@ class MissingResultProblemsTest {
                 rules.hash(),
                 Ballots.START,
                 Ballots.END,
-                Ballots.START);
+                Ballots.START,
+                List.of(),
+                null);
     }
 }

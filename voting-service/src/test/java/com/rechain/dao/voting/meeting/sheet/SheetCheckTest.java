@@ -98,7 +98,9 @@ class SheetCheckTest {
                         vote.rules().hash(),
                         vote.startsAt(),
                         vote.endsAt(),
-                        vote.startsAt());
+                        vote.startsAt(),
+                        List.of(),
+                        null);
         Map<UUID, BigInteger> own =
                 Map.of(ada, BigInteger.ONE, ben, BigInteger.TWO, outsider, BigInteger.ZERO);
         return new SheetCheck(

@@ -42,8 +42,8 @@ class VoterListIT {
                         Stream.of(first, last)
                                 .flatMap(page -> page.getList("items", ListedVoter.class).stream()))
                 .containsExactlyInAnyOrder(
-                        new ListedVoter(ada.userId(), "1250", "20"),
-                        new ListedVoter(bob.userId(), "20", "0"),
-                        new ListedVoter(absent, "7", "0"));
+                        new ListedVoter(ada.userId(), "1250", "20", null, null, null),
+                        new ListedVoter(bob.userId(), "20", "0", null, null, null),
+                        new ListedVoter(absent, "7", "0", null, null, null));
     }
 }

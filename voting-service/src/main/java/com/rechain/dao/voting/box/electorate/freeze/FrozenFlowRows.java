@@ -61,7 +61,6 @@ final class FrozenFlowRows {
                 Sql.of(CLEAR_VIA).with(proposalId, limit).update(connection));
     }
 
-    /** Marks the box as one with delegated weight. */
     static void markDelegated(Connection connection, UUID proposalId) throws SQLException {
         Sql.of(DELEGATED).with(proposalId).update(connection);
     }

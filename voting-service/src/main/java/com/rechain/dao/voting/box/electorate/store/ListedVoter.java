@@ -18,10 +18,4 @@ public record ListedVoter(
                 @Nullable Boolean invited,
         @Schema(description = "The name of such an invitee, only for admins and owners")
                 @Nullable String name,
-        @Schema(description = "The wallet, in a vote of token holders") @Nullable String address) {
-
-    /** A voter with an account. */
-    public ListedVoter(UUID userId, String ownWeight, String receivedWeight) {
-        this(userId, ownWeight, receivedWeight, null, null, null);
-    }
-}
+        @Schema(description = "The wallet, in a vote of token holders") @Nullable String address) {}

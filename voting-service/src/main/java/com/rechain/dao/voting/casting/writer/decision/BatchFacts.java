@@ -27,15 +27,6 @@ public record BatchFacts(
         Map<KeyedRequest.Slot, UsedKey> keys,
         Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows) {
 
-    /** Facts about votes without delegated weight. */
-    public BatchFacts(
-            Map<UUID, BoxStatus> boxes,
-            Map<BallotKey, BigInteger> weights,
-            Map<BallotKey, CurrentBallot> current,
-            Map<KeyedRequest.Slot, UsedKey> keys) {
-        this(boxes, weights, current, keys, Map.of());
-    }
-
     /** The same facts with new ends for the given boxes. */
     public BatchFacts withEnds(Map<UUID, Instant> ends) {
         Map<UUID, BoxStatus> moved = new HashMap<>(boxes);

@@ -48,7 +48,6 @@ public final class DelegationOverrides {
         return flows;
     }
 
-    /** How much weight each electorate entry loses. */
     public SortedMap<BallotKey, BigInteger> entries() {
         return entries;
     }

@@ -3,9 +3,9 @@ package com.rechain.dao.voting.casting.writer.queue;
 import java.time.Duration;
 
 /**
- * Decides whether a ballot waits for others ("company") to share its transaction. It waits only
- * while ballots arrive often, and backs off if waiting has not produced larger batches, as with a
- * client that sends ballots one by one. Not thread-safe.
+ * Decides whether a ballot waits for others to share its transaction. It waits only while ballots
+ * arrive often, and backs off if waiting has not produced larger batches, as with a client that
+ * sends ballots one by one. Not thread-safe.
  */
 final class Company {
     /** A batch of this size waits only while more ballots keep arriving. */

@@ -44,7 +44,6 @@ public class WriterMetrics {
                 Queue::size);
     }
 
-    /** Counts a response. */
     public void recordResponse(CastOutcome outcome) {
         registry.counter("dao.ballots", "outcome", outcome.label()).increment();
     }

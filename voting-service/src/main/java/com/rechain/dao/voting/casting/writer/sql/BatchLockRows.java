@@ -175,13 +175,9 @@ final class BatchLockRows {
 
     /** Whether exactly this ballot was recorded. Its hash is unique because it includes a nonce. */
     static boolean isRecorded(Connection connection, Receipt receipt) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(HASH)) {
-            Columns.set(select, 1, receipt.proposalId());
-            Columns.set(select, 2, receipt.voterId());
-            select.setInt(3, receipt.revision());
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() && receipt.ballotHash().equals(row.getString(1));
-            }
-        }
+        return Sql.of(HASH)
+                .with(receipt.proposalId(), receipt.voterId(), receipt.revision())
+                .first(connection, row -> receipt.ballotHash().equals(row.getString(1)))
+                .orElse(false);
     }
 }

@@ -41,9 +41,7 @@ final class OverrideRows {
     private OverrideRows() {}
 
     static void write(Connection connection, DelegationOverrides overrides) throws SQLException {
-        if (overrides.flows().isEmpty()) {
-            return;
-        }
+
         updateFlows(connection, overrides.flows());
         updateEntries(connection, overrides.entries());
         if (!overrides.ballots().isEmpty()) {

@@ -48,7 +48,6 @@ final class VoteEndMover {
         this.facts = facts;
     }
 
-    /** Whether this ballot could move the end of its vote. */
     static boolean mayMoveTheEnd(SubmittedBallot cast) {
         return cast.box().rules().ending().mayEndEarly()
                 || isInExtensionWindow(cast.box(), cast.receivedAt());
@@ -107,7 +106,7 @@ final class VoteEndMover {
     }
 
     /**
-     * Why an end moves.
+     * The reason why an end moves.
      *
      * @param castAt when the last of the ballots that cause it was received
      */

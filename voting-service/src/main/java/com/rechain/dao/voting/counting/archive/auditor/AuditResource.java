@@ -1,8 +1,8 @@
 package com.rechain.dao.voting.counting.archive.auditor;
 
-import com.rechain.dao.platform.http.Caching;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
@@ -70,7 +69,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret) {
         AuditorLinks.Link link = access.link(secret);
-        return noStore(contents.of(link.scope(), link.expiresAt()));
+        return UncachedResponses.ok(contents.of(link.scope(), link.expiresAt()));
     }
 
     @GET
@@ -88,7 +87,7 @@ public class AuditResource {
                     @Nullable String secret,
             @PathParam("id") UUID proposalId,
             @QueryParam("cursor") @Nullable String cursor) {
-        return noStore(names.of(access.requireClosedVote(secret, proposalId), cursor));
+        return UncachedResponses.ok(names.of(access.requireClosedVote(secret, proposalId), cursor));
     }
 
     @GET
@@ -103,7 +102,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID proposalId) {
-        return noStore(minutes.of(access.requireClosedVote(secret, proposalId)));
+        return UncachedResponses.ok(minutes.of(access.requireClosedVote(secret, proposalId)));
     }
 
     @GET
@@ -127,11 +126,7 @@ public class AuditResource {
             after.instant(0);
             after.uuid(1);
         }
-        return noStore(
+        return UncachedResponses.ok(
                 people.weightChanges(scope.spaceId(), contents.periodOfChanges(scope), cursor));
-    }
-
-    static Response noStore(Object view) {
-        return Response.ok(view).header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
     }
 }

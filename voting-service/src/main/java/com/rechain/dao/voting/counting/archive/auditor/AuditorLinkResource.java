@@ -6,7 +6,7 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
-import com.rechain.dao.voting.box.access.CacheableResponses;
+import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.space.SpaceRoles;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -18,7 +18,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -91,11 +90,11 @@ public class AuditorLinkResource {
 
     private Response asAdmin(UUID proposalId, Function<Box, AuditorLinkView> action) {
         UUID userId = caller.require().userId();
-        return boxes.find(proposalId, Optional.of(userId))
-                .map(box ->
+        return boxes.ifVisible(
+                proposalId,
+                box ->
                         roles.checkRole(box.spaceId(), userId, SpaceRole.ADMIN, ONLY_ADMINS)
                                 .map(ProblemResponses::of)
-                                .orElseGet(() -> AuditResource.noStore(action.apply(box))))
-                .orElseGet(CacheableResponses::noProposal);
+                                .orElseGet(() -> UncachedResponses.ok(action.apply(box))));
     }
 }

@@ -12,8 +12,8 @@ import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import com.rechain.dao.voting.box.paper.ConfirmedSheet;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.ResultView;
-import com.rechain.dao.voting.secret.decryption.KeyHolders;
 import com.rechain.dao.voting.secret.decryption.SecretVoteView;
+import com.rechain.dao.voting.secret.decryption.SecretVotes;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
@@ -52,19 +52,19 @@ class VoteMinutes {
 
     private final ProposalServiceApi proposals;
     private final PrimaryFirstReads reads;
-    private final KeyHolders keyHolders;
+    private final SecretVotes secretVotes;
     private final AuditPeople people;
     private final ObjectMapper json;
 
     VoteMinutes(
             @RestClient ProposalServiceApi proposals,
             PrimaryFirstReads reads,
-            KeyHolders keyHolders,
+            SecretVotes secretVotes,
             AuditPeople people,
             ObjectMapper json) {
         this.proposals = proposals;
         this.reads = reads;
-        this.keyHolders = keyHolders;
+        this.secretVotes = secretVotes;
         this.people = people;
         this.json = json;
     }
@@ -99,7 +99,7 @@ class VoteMinutes {
                                 box.rules(),
                                 false,
                                 ConfirmedSheet.count(connection, box)));
-        List<SecretVoteView.KeyHolder> trustees = keyHolders.of(box);
+        List<SecretVoteView.KeyHolder> trustees = secretVotes.keyHolders(box);
         return new View(
                 proposal,
                 result,

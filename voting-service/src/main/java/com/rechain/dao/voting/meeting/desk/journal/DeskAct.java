@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that one request has added to a meeting's attendance log about one member, such as an
- * arrival with the end of the member's proxy. They are undone together.
+ * arrival with the end of the member's proxy. They form one action ("act"), and are undone
+ * together.
  */
 public record DeskAct(List<JournalEntry> entries) {
 

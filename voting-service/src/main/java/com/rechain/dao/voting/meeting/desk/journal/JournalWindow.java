@@ -3,7 +3,6 @@ package com.rechain.dao.voting.meeting.desk.journal;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.NoticeEntries;
 import com.rechain.dao.voting.meeting.request.FieldProblems;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +18,7 @@ record JournalWindow(FloorState floor, Instant now, @Nullable Instant heldAt) {
             throw floor.refusal("A postal meeting records no attendance.");
         }
         requireOpen();
-        Instant postponedAt =
-                NoticeEntries.lastPostponement(floor.meeting().steps())
-                        .map(MeetingStep::at)
-                        .orElse(Instant.MIN);
+        Instant postponedAt = floor.postponedAt();
         if (heldAt != null && heldAt.isBefore(postponedAt)) {
             throw FieldProblems.of(
                     "heldAt",

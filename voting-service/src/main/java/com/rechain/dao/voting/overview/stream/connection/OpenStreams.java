@@ -36,7 +36,7 @@ public final class OpenStreams {
         parts.forEach(part -> part.forEach(action));
     }
 
-    /** Sends heartbeats to the next part. Each stream gets one in {@link #PARTS} calls. */
+    /** Sends heartbeats to one bucket. Each stream gets one in {@link #PARTS} calls. */
     public synchronized void sendHeartbeatsToNextBucket() {
         parts.get(next).forEach(StreamSubscriber::beat);
         next = (next + 1) % PARTS;

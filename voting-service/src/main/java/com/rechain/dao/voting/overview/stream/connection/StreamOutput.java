@@ -12,6 +12,5 @@ public interface StreamOutput {
      */
     void write(Buffer bytes, Runnable taken);
 
-    /** Writes the last bytes and ends the response. */
     void end(Buffer last);
 }

@@ -130,6 +130,7 @@ class BallotRulesTest {
                         Map.of(box.proposalId(), Ballots.open(box)),
                         Map.of(cast.key(), WEIGHT),
                         Map.of(),
+                        Map.of(),
                         Map.of());
 
         BatchPlan plan =

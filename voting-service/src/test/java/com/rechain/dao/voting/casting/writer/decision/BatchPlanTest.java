@@ -150,6 +150,7 @@ class BatchPlanTest {
                         Map.of(once.proposalId(), Ballots.open(once)),
                         Map.of(new BallotKey(once.proposalId(), voter), WEIGHT),
                         Map.of(),
+                        Map.of(),
                         Map.of());
 
         BatchPlan plan =
@@ -169,7 +170,8 @@ class BatchPlanTest {
                 Map.of(box.proposalId(), Ballots.open(box)),
                 Map.of(new BallotKey(box.proposalId(), voter), WEIGHT),
                 current,
-                keys);
+                keys,
+                Map.of());
     }
 
     private Counter counter(String choice) {

@@ -242,6 +242,7 @@ class BatchWriterTest {
                             Map.of(box.proposalId(), Ballots.open(box)),
                             weights,
                             Map.of(),
+                            Map.of(),
                             Map.of()));
         }
     }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner a new id for each attempt, so that an old attempt cannot go on, not even on the same
  *     instance
- * @param takenAt the instant whose members and weights are frozen, not when the lease was taken
  * @param attempts the number of attempts so far, including this one
  * @param fixedDecimals the decimals of the amounts in the proposal; null if it names none
  */
