@@ -107,38 +107,32 @@ function VotedSections({ votes, summaryOf }: VotesProps) {
     .slice(0, 5);
   return (
     <>
-      {open.length > 0 && (
-        <Section title={text("open")}>
-          <VoteList votes={open} summaryOf={summaryOf} />
-        </Section>
-      )}
-      {decided.length > 0 && (
-        <Section title={text("decided")}>
-          <VoteList votes={decided} summaryOf={summaryOf} />
-        </Section>
-      )}
+      <VoteSection title={text("open")} votes={open} summaryOf={summaryOf} />
+      <VoteSection title={text("decided")} votes={decided} summaryOf={summaryOf} />
     </>
   );
 }
 
-function VoteList({ votes, summaryOf }: VotesProps) {
-  return (
-    <ul class="cards">
-      {votes.map((vote) => (
-        <li key={vote.proposalId}>
-          {vote.meeting ? (
-            <MeetingVoteCard
-              id={vote.proposalId}
-              vote={{ ...vote, state: vote.stoppedAs ?? vote.state }}
-              among={votes}
-              space={<SpaceLabel id={vote.spaceId} />}
-            />
-          ) : (
-            <CastVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
-          )}
-        </li>
-      ))}
-    </ul>
+function VoteSection({ title, votes, summaryOf }: VotesProps & { title: string }) {
+  return votes.length === 0 ? null : (
+    <Section title={title}>
+      <ul class="cards">
+        {votes.map((vote) => (
+          <li key={vote.proposalId}>
+            {vote.meeting ? (
+              <MeetingVoteCard
+                id={vote.proposalId}
+                vote={{ ...vote, state: vote.stoppedAs ?? vote.state }}
+                among={votes}
+                space={<SpaceLabel id={vote.spaceId} />}
+              />
+            ) : (
+              <CastVoteCard vote={vote} summary={summaryOf(vote.proposalId)} />
+            )}
+          </li>
+        ))}
+      </ul>
+    </Section>
   );
 }
 

@@ -32,16 +32,14 @@ export function InvitationLink({ link, token }: LinkProps) {
   if (member !== null) {
     return <JoinedPage link={link} handle={member} />;
   }
-  const joinAsInvitee = async () => {
-    await api
+  const joinAsInvitee = () =>
+    api
       .post("/api/v1/links/{token}", { path: { token }, body: {} })
       .then(() => setMember(handle ?? ""), openPersonalLink);
-  };
-  const joinAsMe = async () => {
-    await api
+  const joinAsMe = () =>
+    api
       .post("/api/v1/invitation-links/{token}", { path: { token } })
       .then(() => setMember(account.value?.handle ?? ""), openPersonalLink);
-  };
   const next = mailedProposalPath();
   const address = <bdi>{link.address}</bdi>;
   return (

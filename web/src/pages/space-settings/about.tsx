@@ -31,12 +31,11 @@ export default function AboutPage({ params: { slug = "" } }: PageProps) {
 function AboutForm({ slug }: { slug: string }) {
   const path = { idOrSlug: slug };
   const space = useGet("/api/v1/spaces/{idOrSlug}", { path });
-  const savePicture = async (changed: Pick<Schemas["SpaceChange"], "logo" | "cover">) => {
-    await api.patch("/api/v1/spaces/{idOrSlug}", { path, body: changed, ifMatch: space.etag });
-    space.reload();
-  };
+  const patch = (body: Schemas["SpaceChange"]) =>
+    api.patch("/api/v1/spaces/{idOrSlug}", { path, body, ifMatch: space.etag });
+  const savePicture = (changed: Pick<Schemas["SpaceChange"], "logo" | "cover">) => patch(changed).then(space.reload);
   const change = async (body: Schemas["SpaceChange"]) => {
-    await api.patch("/api/v1/spaces/{idOrSlug}", { path, body, ifMatch: space.etag });
+    await patch(body);
     toast(text("saved"));
     space.reload();
   };

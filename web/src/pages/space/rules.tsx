@@ -61,13 +61,8 @@ function RulesVersion({ context: { space }, of }: { context: SpaceContext; of: S
 }
 
 /** Who set this version and when, with a link to the one before. */
-function VersionOrigin({
-  of: { version, setAt, setBy, proposalId },
-  slug,
-}: {
-  of: Schemas["SpaceSettingsVersion"];
-  slug: string;
-}) {
+function VersionOrigin({ of, slug }: { of: Schemas["SpaceSettingsVersion"]; slug: string }) {
+  const { version, setAt, setBy, proposalId } = of;
   if (setAt === null) {
     return <p class="quiet">{text("from-start")}</p>;
   }

@@ -68,14 +68,8 @@ export function ArchiveCheck(props: ArchiveCheckProps) {
   );
 }
 
-function Findings({
-  checked,
-  source,
-  spaceNameOf,
-  loadNames,
-  isPart,
-  children,
-}: ArchiveCheckProps & { checked: CheckedArchive }) {
+function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
+  const { checked, source, spaceNameOf, loadNames, isPart, children } = props;
   const { vote, verified } = checked;
   const report = useRef<HTMLDivElement>(null);
   const [key, setKey] = useState<string | null>(null);

@@ -2,7 +2,7 @@ import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
 import { messages } from "../../i18n/messages";
 import { formatNumber } from "../../i18n/numbers";
 import { formatWeight } from "../../i18n/weights";
-import { MeetingFacts } from "../proposal/audit/meeting-facts";
+import StatementView from "../proposal/audit/statement-view";
 import ArchivedVote from "./archived-vote";
 import { distinctTitles } from "./distinct-titles";
 
@@ -13,25 +13,18 @@ export default function ArchivedMeeting({ votes }: Pick<VerifiedMeeting, "votes"
   const titles = distinctTitles(votes.map(({ shown }) => shown.title));
   return (
     <>
-      {votes.map((vote, i) => (
+      {votes.map(({ number, shown, records: { scale }, statement, admitted }, i) => (
         <ArchivedVote
-          key={vote.shown.id}
-          title={(vote.number ? `${formatNumber(vote.number)}. ` : "") + titles[i]}
-          vote={vote.shown}
-          scale={vote.records.scale}
+          key={shown.id}
+          title={(number ? `${formatNumber(number)}. ` : "") + titles[i]}
+          vote={shown}
+          scale={scale}
         >
-          <MeetingFacts vote={vote} />
-          {vote.admitted.count > 0 && (
-            <p>
-              {text("admitted", {
-                number: vote.admitted.count,
-                weight: formatWeight(vote.admitted.weight, vote.records.scale),
-              })}
-            </p>
+          {statement && <StatementView statement={statement} />}
+          {admitted.count > 0 && (
+            <p>{text("admitted", { number: admitted.count, weight: formatWeight(admitted.weight, scale) })}</p>
           )}
-          {vote.admitted.readdressed > 0 && (
-            <p>{text("admitted.readdressed", { number: vote.admitted.readdressed })}</p>
-          )}
+          {admitted.readdressed > 0 && <p>{text("admitted.readdressed", { number: admitted.readdressed })}</p>}
         </ArchivedVote>
       ))}
     </>

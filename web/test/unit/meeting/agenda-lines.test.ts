@@ -1,10 +1,12 @@
 // Tests how pasted agendas are read, and that items keep their settings while the lines are edited.
 import { beforeAll, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { agendaText, parseAgenda, readAgenda } from "../../../src/pages/meeting/agenda/agenda-lines";
+import { agendaText, readAgenda } from "../../../src/pages/meeting/agenda/agenda-lines";
 import { NO_AGENDA, withLines } from "../../../src/pages/meeting/agenda/agenda-values";
 import { kindOf } from "../../../src/pages/meeting/agenda/item-kinds";
 import agendas from "./agendas.json";
+
+const parseAgenda = (pasted: string) => readAgenda(pasted).entries.map(({ title }) => title);
 
 const facts = { settings: { defaultRules: {} }, size: null };
 

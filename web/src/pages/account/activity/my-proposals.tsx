@@ -23,22 +23,10 @@ function MyProposalList() {
   );
 }
 
-function MyProposalCard({
-  proposal: { id, title, spaceId, state, system, startsAt, endsAt },
-}: {
-  proposal: Schemas["ProposalSummary"];
-}) {
-  const space = <SpaceLabel id={spaceId} />;
+function MyProposalCard({ proposal }: { proposal: Schemas["ProposalSummary"] }) {
+  const { id, title, spaceId, state, system, startsAt, endsAt } = proposal;
   return (
-    <VoteCard
-      id={id}
-      title={title || null}
-      space={space}
-      state={state}
-      system={system}
-      startsAt={startsAt}
-      endsAt={endsAt}
-    />
+    <VoteCard {...{ id, state, system, startsAt, endsAt }} title={title || null} space={<SpaceLabel id={spaceId} />} />
   );
 }
 

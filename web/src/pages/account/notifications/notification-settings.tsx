@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { useGet, useList } from "../../../api/queries";
-import { Select } from "../../../components/form/field";
+import { Options, Select } from "../../../components/form/field";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { useOnPageReturn } from "../../../components/loading/use-on-page-return";
@@ -86,11 +86,7 @@ function SummaryHour({ hour, onChoose }: { hour: number; onChoose(hour: number):
       hint={<a href="/me/settings">{text("summary.zone")}</a>}
       onChange={({ currentTarget }) => onChoose(Number(currentTarget.value))}
     >
-      {Array.from({ length: 24 }, (_, one) => (
-        <option key={one} value={one} selected={one === hour}>
-          {clock.format(Date.UTC(2000, 0, 1, one))}
-        </option>
-      ))}
+      <Options of={[...Array(24).keys()]} selected={hour} label={(one) => clock.format(Date.UTC(2000, 0, 1, one))} />
     </Select>
   );
 }

@@ -4,16 +4,6 @@ import { VoteCard } from "../../../connected/vote-card";
 
 /** A proposal on a public profile, with the name of its space. */
 export function ProposalCard({ vote }: { vote: Schemas["ProposalSummary"] }) {
-  const space = <SpaceLabel id={vote.spaceId} />;
-  return (
-    <VoteCard
-      id={vote.id}
-      title={vote.title}
-      space={space}
-      state={vote.state}
-      system={vote.system}
-      startsAt={vote.startsAt}
-      endsAt={vote.endsAt}
-    />
-  );
+  const { id, title, spaceId, state, system, startsAt, endsAt } = vote;
+  return <VoteCard {...{ id, title, state, system, startsAt, endsAt }} space={<SpaceLabel id={spaceId} />} />;
 }

@@ -18,11 +18,6 @@ export interface Agenda {
   joined: string[];
 }
 
-/** The titles of the items, without their numbers or bullets. */
-export function parseAgenda(pasted: string): string[] {
-  return readAgenda(pasted).entries.map(({ title }) => title);
-}
-
 /** Parses a pasted agenda. Lines in `taken` always become items, whatever they look like. */
 export function readAgenda(pasted: string, taken: readonly string[] = []): Agenda {
   const all = linesOf(pasted);

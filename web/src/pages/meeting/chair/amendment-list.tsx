@@ -8,6 +8,7 @@ import { AmendmentButton } from "../core/subject/amendment-button";
 import { MarkedChanges } from "../core/subject/marked-changes";
 import { baseTextOf } from "../core/subject/subjects";
 import type { Amendment, Item } from "../core/types";
+import { reloading } from "../register/officer-input";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import { isUndecided } from "./order";
 
@@ -57,12 +58,8 @@ function Decisions({ live, item, amendment, call }: Props & { amendment: Amendme
   const path = { id: live.meeting.id, amendmentId: amendment.id };
   const decide = async (decision: "ADMIT" | "REFUSE" | "ADOPT", reason?: string) => {
     const body = { decision, textHash: amendment.text.hash, ...(reason && { reason }) };
-    try {
-      live.apply((await api.post("/api/v1/meetings/{id}/amendments/{amendmentId}/decision", { path, body })).data);
-    } catch (problem) {
-      live.reload();
-      throw problem;
-    }
+    const request = api.post("/api/v1/meetings/{id}/amendments/{amendmentId}/decision", { path, body });
+    live.apply((await request.catch(reloading(live))).data);
   };
   const admit = async () => {
     await decide("ADMIT");
@@ -81,14 +78,8 @@ function Decisions({ live, item, amendment, call }: Props & { amendment: Amendme
   const adopt = async () =>
     (await confirm({ title: text("adopt"), body: adoption, action: text("adopt") })) && decide("ADOPT");
   const withdraw = async () => {
-    if (
-      await confirm({
-        title: meetingText("withdraw"),
-        body: changes,
-        action: meetingText("withdraw"),
-        isDangerous: true,
-      })
-    ) {
+    const label = meetingText("withdraw");
+    if (await confirm({ title: label, body: changes, action: label, isDangerous: true })) {
       live.apply((await api.delete("/api/v1/meetings/{id}/amendments/{amendmentId}", { path })).data);
     }
   };

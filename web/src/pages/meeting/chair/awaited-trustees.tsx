@@ -15,9 +15,7 @@ export function AwaitedTrustees({ id, register }: { id: string; register: Regist
   if (data?.step !== "AWAITING_TRUSTEES") {
     return null;
   }
-  const names = data.trustees
-    .filter(({ hasOpened }) => !hasOpened)
-    .map(({ userId }) => register.byId.get(userId)?.name ?? "…");
+  const names = data.trustees.filter(({ hasOpened }) => !hasOpened).map(({ userId }) => register.nameOf(userId));
   return (
     <Notice icon="lock" remedy={<a href={`/p/${id}#open-result`}>{meetingText("trustees")}</a>}>
       {text("trustees", { names: formatList(names) })}

@@ -13,7 +13,7 @@ import { serverNow } from "../core/clock";
 import type { Subject } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
 import { useDesk } from "../desk/use-desk";
-import { causeOf } from "../register/officer-input";
+import { causeOf, reloading } from "../register/officer-input";
 import { PersonPicker } from "../register/person-picker";
 import type { OfficerProps } from "../register/with-register";
 import { isSecondRoundAnew, openingDoubts, secrecyRemedy } from "./doubts";
@@ -46,15 +46,11 @@ export function VoteOpening({ live, register, floor, subject, kinds }: Props) {
     openingDoubts({ kind, startsAt: meeting.details.startsAt, now: serverNow(), floor, outlook: known });
   const open = async (kind: VoteKind) => {
     const body = { subjectId: subject.id, textHash: subject.text.hash, kind, excluded };
-    try {
-      const { data } = await api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body });
-      clear();
-      setKindToConfirm(null);
-      live.applyFloor(data);
-    } catch (problem) {
-      live.reload();
-      throw problem;
-    }
+    const request = api.post("/api/v1/meetings/{id}/floor/votes", { path: { id: meeting.id }, body });
+    const { data } = await request.catch(reloading(live));
+    clear();
+    setKindToConfirm(null);
+    live.applyFloor(data);
   };
   const labelOf = (kind: VoteKind) => {
     const isAnew = kind === "FIRST" && floor.vote !== null;
@@ -119,8 +115,7 @@ interface ExclusionsProps extends Pick<OfficerProps, "register"> {
   scale?: WeightScale;
 }
 
-export function Exclusions({ register, excluded, outlook, scale = {} }: ExclusionsProps) {
-  const nameOf = (id: string) => register.byId.get(id)?.name ?? "…";
+export function Exclusions({ register: { nameOf }, excluded, outlook, scale = {} }: ExclusionsProps) {
   return (
     <div class="stack tight">
       <p>{text("excluded", { names: formatList(excluded.map(nameOf)) })}</p>

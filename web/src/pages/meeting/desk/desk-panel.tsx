@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import { Field } from "../../../components/form/field";
+import { Field, Options } from "../../../components/form/field";
 import { FilterSelect } from "../../../components/list/filter-select";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -151,12 +151,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
         {(!isPostal || ownWaiting.length > 0 || filter) && (
           <FilterSelect label={text("attendance")} value={filter} onChange={setFilter}>
             <option value="">{text("all")}</option>
-            {!isPostal &&
-              WHEREABOUTS.map((where) => (
-                <option key={where} value={where}>
-                  {text(where)}
-                </option>
-              ))}
+            {!isPostal && <Options of={WHEREABOUTS} label={(where) => text(where)} />}
             <option value="waits">{deskText("waits")}</option>
           </FilterSelect>
         )}

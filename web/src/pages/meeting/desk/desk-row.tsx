@@ -48,9 +48,7 @@ export function DeskRow(props: Props) {
             </p>
           )}
           {given && !register.byId.has(given.holderId) && <p>{deskText("holder-gone")}</p>}
-          {holds.length > 0 && (
-            <p>{text("proxy.holds", { names: formatList(holds.map((id) => register.byId.get(id)?.name ?? "…")) })}</p>
-          )}
+          {holds.length > 0 && <p>{text("proxy.holds", { names: formatList(holds.map(register.nameOf)) })}</p>}
           {isLate(props) && <p>{deskText("next-item")}</p>}
           {canWrite && isInviteeInRehearsal && <p>{deskText("rehearsal.invited")}</p>}
         </div>

@@ -36,7 +36,7 @@ export function UndoButton({ live, register, entry: { number, kind, memberId, di
   return (
     <ActionButton
       kind="small undo"
-      ariaLabel={text("for-person", { action: label, name: register.byId.get(memberId)?.name ?? "…" })}
+      ariaLabel={text("for-person", { action: label, name: register.nameOf(memberId) })}
       onPress={undo}
       errorText={(problem) => refusalOf(problem, "undo")}
     >

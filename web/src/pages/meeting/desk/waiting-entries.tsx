@@ -44,14 +44,9 @@ export function WaitingEntries(props: Props) {
   );
 }
 
-function WaitingList({
-  live,
-  register,
-  onChange,
-  title,
-  hint,
-  entries,
-}: Props & { title: string; hint?: string; entries: Entry[] }) {
+type ListProps = Props & { title: string; hint?: string; entries: Entry[] };
+
+function WaitingList({ live, register, onChange, title, hint, entries }: ListProps) {
   const { zone } = useSpaceZone(live);
   const ofOthers = entries.filter((one) => !isOwn(one));
   const name = (id: string | null) => id && <MemberName id={id} register={register} />;
@@ -83,7 +78,7 @@ function WaitingList({
                 kind="small"
                 ariaLabel={text("for-person", {
                   action: text("discard"),
-                  name: register.byId.get(entry.memberId)?.name ?? "…",
+                  name: register.nameOf(entry.memberId),
                 })}
                 onPress={() => send({ numbers: [entry.number], discard: true })}
               >

@@ -11,8 +11,8 @@ import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
 import type { Item } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
+import { reloading } from "../register/officer-input";
 import { explainRefusal } from "./plan-errors";
-import { reloading } from "./save-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 

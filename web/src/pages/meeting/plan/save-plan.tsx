@@ -6,19 +6,12 @@ import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
+import { reloading } from "../register/officer-input";
 import type { Register } from "../register/use-register";
 import { daysOfNotice, isRehearsal, NOTICE_DAYS } from "./plan-facts";
 import type { Plan } from "./stored-plan";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
-
-/** Returns a catch handler that reloads the meeting and rethrows, so that the page shows the cause. */
-export function reloading({ reload }: LiveMeeting): (problem: unknown) => never {
-  return (problem) => {
-    reload();
-    throw problem;
-  };
-}
 
 /** Saves a draft or sends a correction. Fails if the meeting has changed since `live` was loaded. */
 export async function savePlan(live: LiveMeeting, plan: Plan, reason = ""): Promise<Meeting> {

@@ -39,14 +39,7 @@ export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: s
 
 /** Leaves out the rules that decide nothing in a count by hand. */
 function forTheCount(rules: Rules): Rules {
-  const {
-    inviteesEligible: _,
-    ending: _ending,
-    paper: _paper,
-    delegation: _delegation,
-    secret: _secret,
-    ...rest
-  } = rules;
+  const { inviteesEligible, ending, paper, delegation, secret, ...rest } = rules;
   return rest;
 }
 

@@ -1,4 +1,4 @@
-// Reads the times that officers type, and explains why an entry was refused.
+// Reads the times that officers type, and handles the refusal of their entries.
 
 import { fieldProblem } from "../../../api/problem";
 import { type DisplayError, describeFieldError } from "../../../i18n/errors";
@@ -26,4 +26,12 @@ export function causeOf({ fields = [] }: DisplayError, subject?: (field: string)
 /** The index in a field such as `rows[3].choice`; -1 for a field of another list. */
 export function indexIn(list: string, field: string): number {
   return field.startsWith(`${list}[`) ? Number.parseInt(field.slice(list.length + 1), 10) : -1;
+}
+
+/** Returns a catch handler that reloads the data and rethrows, so that the page shows the cause of a refusal. */
+export function reloading({ reload }: { reload(): void }): (problem: unknown) => never {
+  return (problem) => {
+    reload();
+    throw problem;
+  };
 }

@@ -17,6 +17,8 @@ export interface Register {
   /** Sorted by last name. */
   people: readonly RegisterEntry[];
   byId: ReadonlyMap<string, RegisterEntry>;
+  /** Returns "…" for a person who is not in the register. */
+  nameOf(id: string): string;
   search(typed: string): readonly RegisterEntry[];
   /** Leaves out invitees. */
   searchMembers(typed: string): readonly RegisterEntry[];
@@ -42,10 +44,12 @@ export async function loadRegister({ id, spaceId }: Pick<Meeting, "id" | "spaceI
 
 function registerOf(entries: readonly RegisterEntry[]): Register {
   const people = withDistinctNames(entries);
+  const byId = new Map(people.map((one) => [one.id, one]));
   const search = searchIn(people);
   return {
     people,
-    byId: new Map(people.map((one) => [one.id, one])),
+    byId,
+    nameOf: (id) => byId.get(id)?.name ?? "…",
     search,
     searchMembers: (typed) => search(typed).filter(({ invited }) => !invited),
   };

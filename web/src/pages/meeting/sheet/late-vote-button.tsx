@@ -47,7 +47,7 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
   const labelOf = ({ number, item, amendment }: Subject, kind: VoteKind) => {
     const mover =
       amendment &&
-      `${meetingText("amendment")} ${formatNumber(item.amendments.indexOf(amendment) + 1)}, ${register.byId.get(amendment.moverId)?.name ?? "…"}`;
+      `${meetingText("amendment")} ${formatNumber(item.amendments.indexOf(amendment) + 1)}, ${register.nameOf(amendment.moverId)}`;
     return [`${number}. ${item.text.title}`, mover, kind !== "FIRST" && meetingText(`kind.${kind}`)]
       .filter(Boolean)
       .join(" · ");

@@ -11,13 +11,15 @@ import type { Choice } from "../../../count/model";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { memberIdOf } from "../desk/admit";
-import { causeOf, indexIn } from "../register/officer-input";
+import { causeOf, indexIn, reloading } from "../register/officer-input";
 import { PersonPicker } from "../register/person-picker";
 import type { OfficerProps } from "../register/with-register";
 import { ChoiceInput } from "./choice-input";
 import type { PaperVote } from "./paper-vote";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
+
+const LETTER = "/api/v1/meetings/{id}/floor/letters/{memberId}";
 
 type Props = OfficerProps & { votes: readonly PaperVote[] };
 
@@ -55,7 +57,7 @@ export function PostalLetters(props: Props) {
 
 function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId: string; onSaved(): void }) {
   const path = { id: live.meeting.id, memberId };
-  const stored = useGet("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
+  const stored = useGet(LETTER, { path });
   const [typed, setTyped, clear] = useDraft<Record<string, Choice | null>>(`letter/${path.id}/${memberId}`, {});
   const changed = votes.filter(({ id }) => id in typed);
   const storedChoice = (id: string) =>
@@ -68,11 +70,8 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
         ...asField(typed[id]),
         replaces: asField(storedChoice(id)),
       }));
-      await api.put("/api/v1/meetings/{id}/floor/letters/{memberId}", { path, body: { choices } }).catch((problem) => {
-        stored.reload();
-        throw problem;
-      });
-      forget("/api/v1/meetings/{id}/floor/letters/{memberId}", { path });
+      await api.put(LETTER, { path, body: { choices } }).catch(reloading(stored));
+      forget(LETTER, { path });
       toast(text("letter.saved", { name: register.byId.get(memberId)?.name ?? "" }));
     }
     clear();

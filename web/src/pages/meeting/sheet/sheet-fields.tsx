@@ -33,13 +33,15 @@ export function SheetFields(props: Props) {
   const [search, setSearch] = useState("");
   const participants = takingPart(values);
   const weights = weightsWith(participants, sheet);
+  const enteredWeight = participants.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n);
   const listed = [...new Set([...weights.keys(), ...participants])];
   const setAside = new Set(sheet.rows.flatMap((row) => (row.setAside ? row.voterId : [])));
   // The "all others" buttons are for live meetings: in a postal vote, most without an online ballot did not vote.
   const isInHall = live.meeting.details.form !== "POSTAL";
   const hasVotersLeft = isInHall && participants.length < listed.length;
+  const change = (changed: Partial<SheetValues>) => onChange({ ...values, ...changed });
   const setTookPart = (id: string, isOn: boolean) =>
-    onChange({ ...values, voters: isOn ? [...voters, id] : voters.filter((one) => one !== id) });
+    change({ voters: isOn ? [...voters, id] : voters.filter((one) => one !== id) });
   if (listed.length === 0) {
     return <p>{text("sheet.nobody")}</p>;
   }
@@ -47,19 +49,9 @@ export function SheetFields(props: Props) {
     <>
       {isInHall && !sheet.urnOnly && (
         <div class="templates">
-          <Checkbox
-            name="hands"
-            label={text("hands")}
-            isOn={hands}
-            onChange={(isOn) => onChange({ ...values, hands: isOn })}
-          />
+          <Checkbox name="hands" label={text("hands")} isOn={hands} onChange={(isOn) => change({ hands: isOn })} />
           {sheet.urnPossible && (
-            <Checkbox
-              name="urn"
-              label={text("urn")}
-              isOn={isUrn}
-              onChange={(isOn) => onChange({ ...values, isUrn: isOn })}
-            />
+            <Checkbox name="urn" label={text("urn")} isOn={isUrn} onChange={(isOn) => change({ isUrn: isOn })} />
           )}
         </div>
       )}
@@ -111,7 +103,7 @@ export function SheetFields(props: Props) {
               type="button"
               class="button small"
               disabled={!hasVotersLeft}
-              onClick={() => onChange({ ...values, voters: listed })}
+              onClick={() => change({ voters: listed })}
             >
               {text("took-part.all")}
             </button>
@@ -133,11 +125,7 @@ export function SheetFields(props: Props) {
             ))
           )}
           {participants.length > 1 && (
-            <button
-              type="button"
-              class="button small"
-              onClick={() => onChange({ ...values, ...(isUrn ? { voters: [] } : { choices: {} }) })}
-            >
+            <button type="button" class="button small" onClick={() => change(isUrn ? { voters: [] } : { choices: {} })}>
               {text("untick")}
             </button>
           )}
@@ -147,10 +135,7 @@ export function SheetFields(props: Props) {
         <strong>
           {text("sheet.sum", {
             people: participants.filter((id) => weights.has(id)).length,
-            weight: formatWeight(
-              participants.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n),
-              vote.scale,
-            ),
+            weight: formatWeight(enteredWeight, vote.scale),
           })}
         </strong>
       </p>

@@ -14,23 +14,18 @@ export function useSheetInput(meetingId: string, { proposalId, version }: Sheet,
   const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);
   const [undoStack, setUndoStack] = useState<(SheetValues | null)[]>([]);
   const [begun, setBegun] = useState<Promise<Sheet | null> | null>(null);
-  const createEmptySheet = () =>
-    api
-      .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
-        path: { id: meetingId, proposalId },
-        body: { version },
-      })
-      .then(
-        ({ data }) => {
-          onWritten(data);
-          return data;
-        },
-        // Another teller created the sheet first, or the network is down. The next edit retries.
-        () => {
-          setBegun(null);
-          return null;
-        },
-      );
+  const createEmptySheet = async () => {
+    try {
+      const request = { path: { id: meetingId, proposalId }, body: { version } };
+      const { data } = await api.put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", request);
+      onWritten(data);
+      return data;
+    } catch {
+      // Another teller created the sheet first, or the network is down. The next edit retries.
+      setBegun(null);
+      return null;
+    }
+  };
   const change = (next: SheetValues | null) => {
     setUndoStack([...undoStack, typed]);
     setTyped(next);

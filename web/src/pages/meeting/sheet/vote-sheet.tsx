@@ -24,13 +24,13 @@ import { useSheetInput } from "./use-sheet-input";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
+const SHEET = "/api/v1/meetings/{id}/floor/sheets/{proposalId}";
+
 type Props = OfficerProps & { vote: PaperVote };
 
 /** One vote's paper ballots (its sheet): a teller enters them and hands them over, and a second officer confirms. */
 export function VoteSheet(props: Props) {
-  const loaded = useGet("/api/v1/meetings/{id}/floor/sheets/{proposalId}", {
-    path: { id: props.live.meeting.id, proposalId: props.vote.id },
-  });
+  const loaded = useGet(SHEET, { path: { id: props.live.meeting.id, proposalId: props.vote.id } });
   const [written, setWritten] = useState<Sheet | null>(null);
   // Polls, because the stream has no event for a hand-over. Waits for each response, so a slow one is not cut off.
   useEffect(() => {
@@ -56,13 +56,9 @@ const STATES: Sheet["state"][] = ["DRAFT", "HANDED_OVER", "CONFIRMED", "WAIVED"]
 const isAhead = (one: Sheet, other: Sheet) =>
   (one.version - other.version || STATES.indexOf(one.state) - STATES.indexOf(other.state)) > 0;
 
-function LoadedSheet({
-  live,
-  register,
-  vote,
-  sheet,
-  onWritten,
-}: Props & { sheet: Sheet; onWritten(sheet: Sheet): void }) {
+type LoadedSheetProps = Props & { sheet: Sheet; onWritten(sheet: Sheet): void };
+
+function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProps) {
   const { typed, change, undo, discard, storedVersion } = useSheetInput(live.meeting.id, sheet, onWritten);
   const [isSending, setSending] = useState(false);
   const stored = sheetValuesOf(sheet, vote.scale);
@@ -72,30 +68,22 @@ function LoadedSheet({
   const store = async (content: Omit<Schemas["SheetRequest"], "version">) => {
     const body = { ...content, version: await storedVersion() };
     setSending(true);
-    const { data } = await api
-      .put("/api/v1/meetings/{id}/floor/sheets/{proposalId}", { path, body })
-      .finally(() => setSending(false));
+    const { data } = await api.put(SHEET, { path, body }).finally(() => setSending(false));
     onWritten(data);
     discard();
     return data;
   };
-  const postHandover = async ({ version }: Sheet) =>
-    (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/handover", { path, body: { version } })).data;
+  const post = async (step: "handover" | "confirmation", { version }: Sheet) =>
+    (await api.post(`${SHEET}/${step}`, { path, body: { version } })).data;
   const handOver = async () =>
-    onWritten(await postHandover(typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet));
-  const confirmSheet = async () => {
-    if (!(await mayConfirm(sheet, register))) {
-      return;
-    }
     onWritten(
-      (
-        await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/confirmation", {
-          path,
-          body: { version: sheet.version },
-        })
-      ).data,
+      await post("handover", typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet),
     );
-    toast(text("sheet.confirmed"));
+  const confirmSheet = async () => {
+    if (await mayConfirm(sheet, register)) {
+      onWritten(await post("confirmation", sheet));
+      toast(text("sheet.confirmed"));
+    }
   };
   // Counts the vote without paper. If the sheet ever had rows, a second officer must confirm it as empty.
   const waive = async () => {
@@ -103,8 +91,8 @@ function LoadedSheet({
     if (await mayWaive(sheet, losses, register)) {
       onWritten(
         losses.needsSecond
-          ? await postHandover(sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
-          : (await api.post("/api/v1/meetings/{id}/floor/sheets/{proposalId}/waiver", { path })).data,
+          ? await post("handover", sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
+          : (await api.post(`${SHEET}/waiver`, { path })).data,
       );
       discard();
     }

@@ -8,6 +8,7 @@ import { choiceName } from "../../../i18n/choice-name";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
+import type { LoadedList } from "../../../loaded";
 import { votingSentences } from "../../../rules/voting-sentences";
 import { describeAction } from "../actions/action-text";
 import { ReservedSpace } from "../reserved-space";
@@ -30,7 +31,7 @@ interface Props {
  */
 export default function VersionHistory({ proposal, zone }: Props) {
   const [isOpen, setOpen] = useState(false);
-  const versions = useVersions(proposal.id);
+  const versions = useList("/api/v1/proposals/{id}/versions", { path: { id: proposal.id } });
   const texts = new Set(versions.data?.map(({ content }) => `${content.title}\n${content.body}`)).size;
   if (texts < 2 && !versions.hasMore) {
     return (versions.data ?? versions.problem) === null ? <ReservedSpace /> : null;
@@ -51,51 +52,29 @@ export default function VersionHistory({ proposal, zone }: Props) {
   );
 }
 
-function useVersions(id: string) {
-  return useList("/api/v1/proposals/{id}/versions", { path: { id } });
-}
-
-function AllVersions({
-  versions,
-  zone,
-  scale,
-}: {
-  versions: ReturnType<typeof useVersions>;
+interface FormatProps {
   zone: Zone;
   scale: WeightScale;
-}) {
+}
+
+function AllVersions({ versions, ...format }: FormatProps & { versions: LoadedList<Version> }) {
   const all = versions.data ?? [];
   return (
     <PagedList of={versions} keyOf={({ revision }) => String(revision)} empty={null}>
       {(version) => (
         <div class="card stack">
           <h3 class="version-head">
-            {formatTime(new Date(version.editedAt), zone ?? undefined)}
+            {formatTime(new Date(version.editedAt), format.zone ?? undefined)}
             {version.published && <Badge tone="good">{text("published")}</Badge>}
           </h3>
-          <VersionDiff
-            to={version}
-            from={all.find(({ revision }) => revision === version.revision - 1)}
-            zone={zone}
-            scale={scale}
-          />
+          <VersionDiff to={version} from={all.find(({ revision }) => revision === version.revision - 1)} {...format} />
         </div>
       )}
     </PagedList>
   );
 }
 
-function VersionDiff({
-  from,
-  to,
-  zone,
-  scale,
-}: {
-  from: Version | undefined;
-  to: Version;
-  zone: Zone;
-  scale: WeightScale;
-}) {
+function VersionDiff({ from, to, zone, scale }: FormatProps & { from: Version | undefined; to: Version }) {
   if (to.revision === 1) {
     return <p class="quiet">{text("first")}</p>;
   }

@@ -75,11 +75,11 @@ export function LiveTally({ proposal, live: { tally, problem } }: Props) {
 }
 
 /** Announces changes to screen readers, but not the first tally, which is on the page anyway. */
-function TallyAnnouncer({ tally }: { tally: Schemas["TallyView"] | null }) {
+function TallyAnnouncer({ tally }: { tally: Schemas["TallyView"] }) {
   const [announcement, announce] = useState("");
   const last = useRef({ at: 0, ballots: -1 });
   useEffect(() => {
-    if (tally === null || tally.ballots === last.current.ballots) {
+    if (tally.ballots === last.current.ballots) {
       return;
     }
     const speak = () => {

@@ -1,6 +1,7 @@
 // The user's part of an open vote: the ballot form, the stored ballot, or why they cannot vote.
 
 import { useEffect, useRef, useState } from "preact/hooks";
+import type { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
@@ -70,7 +71,7 @@ function VoterBallot({ proposal, kind, onReady, onCast }: Props) {
   if (isWaiting) {
     return <Skeleton rows={2} lines={2} />;
   }
-  if (status.data === null && status.problem && !isNotFound(status.problem)) {
+  if (status.data === null && status.problem && (status.problem as Problem).code !== "not-found") {
     return <ErrorNotice problem={status.problem} reload={status.reload} />;
   }
   if (voter === null || (voter.weight === "0" && ballot === null)) {
@@ -99,10 +100,6 @@ function VoterBallot({ proposal, kind, onReady, onCast }: Props) {
       }}
     />
   );
-}
-
-function isNotFound(problem: (Error & { code?: string }) | null): boolean {
-  return problem?.code === "not-found";
 }
 
 function useReady(isReady: boolean, onReady: () => void): void {

@@ -103,13 +103,8 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
 }
 
 /** Describes the outcome of an import, omitting counts of zero. */
-function summary({
-  invited,
-  added = 0,
-  updated = 0,
-  alreadyInvited,
-  alreadyMembers,
-}: Schemas["InvitationList"]): string {
+function summary(result: Schemas["InvitationList"]): string {
+  const { invited, added = 0, updated = 0, alreadyInvited, alreadyMembers } = result;
   return [
     (invited > 0 || added + updated + alreadyInvited + alreadyMembers === 0) &&
       text("done.invited", { count: invited }),

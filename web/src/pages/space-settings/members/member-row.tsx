@@ -41,15 +41,11 @@ export function MemberRow({ member: loaded, managed }: Props) {
       });
       setRemoval("invited");
     };
-    const undo = {
-      removed: { undo: text("invite-again"), onUndo: invite },
-      banned: { undo: text("lift"), onUndo: lift },
-      free: { undo: text("invite-again"), onUndo: invite },
-      invited: {},
-    }[removal];
+    const undo =
+      removal === "banned" ? { undo: text("lift"), onUndo: lift } : { undo: text("invite-again"), onUndo: invite };
     return (
       <WideRow span={4}>
-        <UndoNotice key={removal} {...(member.addressless ? {} : undo)}>
+        <UndoNotice key={removal} {...(member.addressless || removal === "invited" ? {} : undo)}>
           {text(`done.${removal}`, { name })}
         </UndoNotice>
       </WideRow>

@@ -16,12 +16,12 @@ interface Props {
 /** A button and dialog that remove or ban a member, with a reason. */
 export function RemoveMemberButton({ member: { userId, displayName: name, addressless }, slug, onRemoved }: Props) {
   const remove = async ({ how, reason = text("remove.reason") }: FormValues) => {
+    const path = { idOrSlug: slug, userId };
     if (how === "erased") {
-      await api.delete("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}", { path: { idOrSlug: slug, userId } });
+      await api.delete("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}", { path });
     } else if (how === "banned") {
       await api.post("/api/v1/spaces/{idOrSlug}/bans", { path: { idOrSlug: slug }, body: { userId, reason } });
     } else {
-      const path = { idOrSlug: slug, userId };
       await api.delete("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: { reason } });
     }
     onRemoved(how === "banned" ? "banned" : "removed");
@@ -37,29 +37,19 @@ export function RemoveMemberButton({ member: { userId, displayName: name, addres
       onSubmit={remove}
     >
       <p>{text("remove.what")}</p>
-      {addressless ? (
-        <ChoiceGroup
-          name="how"
-          label={text("name")}
-          value={["removed"]}
-          options={[
-            { value: "removed", label: text("remove.keep") },
-            { value: "erased", label: text("remove.erase") },
-          ]}
-        />
-      ) : (
-        <>
-          <ChoiceGroup
-            name="how"
-            label={text("remove.how")}
-            value={["removed"]}
-            options={[
-              { value: "removed", label: text("remove.removed") },
-              { value: "banned", label: text("remove.banned") },
-            ]}
-          />
-          <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={500} />
-        </>
+      <ChoiceGroup
+        name="how"
+        label={text(addressless ? "name" : "remove.how")}
+        value={["removed"]}
+        options={[
+          { value: "removed", label: text(addressless ? "remove.keep" : "remove.removed") },
+          addressless
+            ? { value: "erased", label: text("remove.erase") }
+            : { value: "banned", label: text("remove.banned") },
+        ]}
+      />
+      {!addressless && (
+        <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={500} />
       )}
     </FormButton>
   );

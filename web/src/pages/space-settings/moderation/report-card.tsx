@@ -48,31 +48,24 @@ export function ReportCard({ report, spaceId }: Props) {
       </UndoNotice>
     );
   }
+  const reasonButton = (action: "hide" | "leave", onSubmit: (values: FormValues) => Promise<void>) => (
+    <FormButton
+      label={text(action)}
+      title={text(`${action}.title`)}
+      draft={`${action}/${commentId}`}
+      isDangerous={action === "hide"}
+      onSubmit={onSubmit}
+    >
+      <p>{text(`${action}.what`)}</p>
+      <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={5000} />
+    </FormButton>
+  );
   return (
     <ListItem
       actions={
         <>
-          <FormButton
-            label={text("hide")}
-            title={text("hide.title")}
-            draft={`hide/${commentId}`}
-            action={text("hide")}
-            isDangerous
-            onSubmit={hide}
-          >
-            <p>{text("hide.what")}</p>
-            <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={5000} />
-          </FormButton>
-          <FormButton
-            label={text("leave")}
-            title={text("leave.title")}
-            draft={`leave/${commentId}`}
-            action={text("leave")}
-            onSubmit={dismiss}
-          >
-            <p>{text("leave.what")}</p>
-            <TextArea name="reason" label={text("reason")} hint={text("reason.hint")} required maxLength={5000} />
-          </FormButton>
+          {reasonButton("hide", hide)}
+          {reasonButton("leave", dismiss)}
           <MuteButton spaceId={spaceId} userId={authorId} name={author ?? "…"} />
         </>
       }

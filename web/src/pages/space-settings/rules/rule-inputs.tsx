@@ -69,7 +69,7 @@ export function CountField({ name, label, value, min = 1, max = 10_000, isOption
       name={name}
       label={label}
       placeholder={isOptional ? text("no-limit") : undefined}
-      defaultValue={value === null || value === undefined ? "" : String(value)}
+      defaultValue={String(value ?? "")}
       min={min}
       max={max}
       title={text("between", { min, max })}

@@ -34,11 +34,9 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
   const kind = round === null ? "ready" : "forming";
   const isMine = trustees.some((one) => one.userId === userId);
   const [replaced, setReplaced] = useState<string | null>(null);
+  const path = { spaceId: space.id, groupId: group.id };
   const remind = (trusteeId: string) =>
-    api.post("/api/v1/spaces/{spaceId}/trustees/{groupId}/reminders", {
-      path: { spaceId: space.id, groupId: group.id },
-      body: { userId: trusteeId },
-    });
+    api.post("/api/v1/spaces/{spaceId}/trustees/{groupId}/reminders", { path, body: { userId: trusteeId } });
   const actionsOf = ({ userId: id, hasLeft, hasSent }: Schemas["Trustee"]) => (
     <>
       {!hasSent && !hasLeft && id !== userId && (canDismiss || isMine) && <RemindButton onPress={() => remind(id)} />}
@@ -55,17 +53,9 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
     </>
   );
   const dismiss = async () => {
-    if (
-      await confirm({
-        title: text(`${kind}.end`),
-        body: <p>{text(`${kind}.end.hint`)}</p>,
-        action: text(`${kind}.end`),
-        isDangerous: true,
-      })
-    ) {
-      await api.delete("/api/v1/spaces/{spaceId}/trustees/{groupId}", {
-        path: { spaceId: space.id, groupId: group.id },
-      });
+    const label = text(`${kind}.end`);
+    if (await confirm({ title: label, body: <p>{text(`${kind}.end.hint`)}</p>, action: label, isDangerous: true })) {
+      await api.delete("/api/v1/spaces/{spaceId}/trustees/{groupId}", { path });
       reload();
     }
   };

@@ -16,6 +16,7 @@ import { TestResult } from "./test-result";
 import { eventName, FORMAT_NAMES, toWebhook, WebhookFields } from "./webhook-fields";
 
 const text = messages<typeof import("../../../i18n/manage-webhooks.en.json")>("manage-webhooks");
+const WEBHOOK = "/api/v1/spaces/{spaceId}/webhooks/{webhookId}";
 
 /** A webhook in a list: its URL, events and delivery log, with buttons to edit, pause or remove it. */
 export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webhook"]; isNew: boolean }) {
@@ -28,32 +29,24 @@ export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webh
   const path = { spaceId, webhookId: id };
   const change = async (body: Schemas["WebhookRequest"]) => {
     // The list has no ETag, so load the webhook first.
-    const { etag } = await api.get("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path });
-    setWebhook((await api.put("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path, body, ifMatch: etag })).data);
-    forget("/api/v1/spaces/{spaceId}/webhooks/{webhookId}/deliveries", { path });
+    const { etag } = await api.get(WEBHOOK, { path });
+    setWebhook((await api.put(WEBHOOK, { path, body, ifMatch: etag })).data);
+    forget(`${WEBHOOK}/deliveries`, { path });
     setTests(body.active ? tests + 1 : 0);
   };
   // Reloads the webhook, because a failed test may have disabled it. Errors are ignored: the failure is shown anyway.
   const refresh = () =>
-    api.get("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path }).then(
+    api.get(WEBHOOK, { path }).then(
       ({ data }) => setWebhook(data),
       () => {},
     );
   const remove = async () => {
     // The page knows only the masked URL of a chat webhook, so it cannot offer undo. Ask first.
-    if (
-      isChat &&
-      !(await confirm({
-        title: text("remove.of", { url }),
-        body: text("remove.chat"),
-        action: text("remove"),
-        isDangerous: true,
-      }))
-    ) {
-      return;
+    const ask = { title: text("remove.of", { url }), body: text("remove.chat"), action: text("remove") };
+    if (!isChat || (await confirm({ ...ask, isDangerous: true }))) {
+      await api.delete(WEBHOOK, { path });
+      setRemoved(true);
     }
-    await api.delete("/api/v1/spaces/{spaceId}/webhooks/{webhookId}", { path });
-    setRemoved(true);
   };
   const restore = async () => {
     const body = { url, events, active };

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
-import { ChoiceGroup, Field, Select } from "../../../components/form/field";
+import { ChoiceGroup, Field, Options, Select } from "../../../components/form/field";
 import { FoldedFields } from "../../../components/form/folded-fields";
 import { LANGUAGES, language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
@@ -65,11 +65,7 @@ export function WebhookFields({ webhook }: { webhook?: Schemas["Webhook"] }) {
         value={format}
         onChange={(event) => setChosen(event.currentTarget.value as Format)}
       >
-        {Object.entries(FORMAT_NAMES).map(([code, name]) => (
-          <option key={code} value={code}>
-            {name}
-          </option>
-        ))}
+        <Options of={Object.keys(FORMAT_NAMES) as Format[]} label={(code) => FORMAT_NAMES[code]} />
       </Select>
       <FoldedFields title={text(isChat ? "events.chat" : "events")}>
         <ChoiceGroup

@@ -33,32 +33,30 @@ export function TemplatePicker({ first, onChoose }: Props) {
       onChoose(template);
     }
   }, [template, chosen, onChoose]);
+  const choose = (event: Event) => {
+    const next = items.find(({ id }) => id === (event.target as HTMLInputElement).value);
+    if (next) {
+      setChosen(next.id);
+      onChoose(next);
+    }
+  };
   return (
     <Await of={templates} fallback={<Skeleton rows={5} />}>
-      {() => {
-        const choose = (event: Event) => {
-          const next = items.find(({ id }) => id === (event.target as HTMLInputElement).value);
-          if (next) {
-            setChosen(next.id);
-            onChoose(next);
-          }
-        };
-        return (
-          <div class="stack" onInput={choose}>
-            <ChoiceGroup
-              name="template"
-              label={text("template")}
-              value={template ? [template.id] : []}
-              options={items.map(({ id, name }) => ({
-                value: id,
-                // Fall back to the server's English name for templates that this app does not know.
-                label: text.find(`template.${id}`) ?? name,
-              }))}
-            />
-            {template && <TemplateSummary template={template} />}
-          </div>
-        );
-      }}
+      {() => (
+        <div class="stack" onInput={choose}>
+          <ChoiceGroup
+            name="template"
+            label={text("template")}
+            value={template ? [template.id] : []}
+            options={items.map(({ id, name }) => ({
+              value: id,
+              // Fall back to the server's English name for templates that this app does not know.
+              label: text.find(`template.${id}`) ?? name,
+            }))}
+          />
+          {template && <TemplateSummary template={template} />}
+        </div>
+      )}
     </Await>
   );
 }

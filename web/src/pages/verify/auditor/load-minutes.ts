@@ -79,10 +79,8 @@ async function loadVote({ auditorLink }: Audit, id: string): Promise<DecidedVote
 
 async function participantsIn(audit: Audit, id: string, archive: Archive): Promise<Participant[]> {
   const names = byId([...(await loadVoterNames(audit, id))].map(([id, { name }]) => ({ id, name })));
-  for (const { voterId, address } of await jsonLines<{ voterId: string; address?: string }>(
-    archive,
-    "electorate.jsonl",
-  )) {
+  const electorate = await jsonLines<{ voterId: string; address?: string }>(archive, "electorate.jsonl");
+  for (const { voterId, address } of electorate) {
     if (address) {
       names.set(voterId, address);
     }

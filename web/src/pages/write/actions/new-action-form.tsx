@@ -7,7 +7,7 @@ import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
 import { ROLES } from "../../../rules/roles";
-import { throwIfInvalid } from "../validation";
+import { errorIf, throwIfInvalid } from "../validation";
 import { MemberField } from "./member-field";
 import { SETTING_PATHS, SettingFields, settingPatch } from "./setting-fields";
 
@@ -63,12 +63,12 @@ function actionOf(kind: Action["kind"], values: FormValues, scale: WeightScale):
     case "MANUAL":
       return { kind, description };
     case "ROLE":
-      throwIfInvalid([userId === "" ? { field: "member", rule: "", message: text("member.choose") } : null]);
+      throwIfInvalid([errorIf(userId === "", "member", text("member.choose"))]);
       return { kind, userId, role: role as Schemas["SpaceRole"] };
     case "SETTINGS":
       return { kind, changes: settingPatch(values, scale) };
     case "WEBHOOK":
-      throwIfInvalid([/^https:\/\//i.test(url) ? null : { field: "url", rule: "", message: text("url.https") }]);
+      throwIfInvalid([errorIf(!/^https:\/\//i.test(url), "url", text("url.https"))]);
       return { kind, url };
   }
 }

@@ -11,20 +11,18 @@ type Saved = Pick<ApiResponse<Schemas["Proposal"]>, "data" | "etag">;
 export class DraftSession {
   /** Suspends autosave, which must not overwrite the version that is being published. */
   isPublishing = false;
-  private readonly spaceId: string;
-  private readonly keyOf: (content: unknown) => string;
-  private saved: Saved | null;
+
   /** The JSON of the last saved content, to skip saves without changes. */
   private sent = "";
   /** The latest save, which the next request waits for. */
   private last: Promise<unknown> = Promise.resolve();
 
   /** `keyOf` gives the idempotency key of a request. */
-  constructor(spaceId: string, saved: Saved | null, keyOf: (content: unknown) => string) {
-    this.spaceId = spaceId;
-    this.saved = saved;
-    this.keyOf = keyOf;
-  }
+  constructor(
+    private readonly spaceId: string,
+    private saved: Saved | null,
+    private readonly keyOf: (content: unknown) => string,
+  ) {}
 
   /** Null until the first save. */
   get proposal(): Schemas["Proposal"] | null {

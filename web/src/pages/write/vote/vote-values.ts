@@ -5,6 +5,7 @@ import { splitProfiles } from "../../../ballots/candidates";
 import { isElection, noneOption } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { canBeSecret, hasOptions, type Rules, type System } from "../draft-rules";
+import { errorIf } from "../validation";
 import { filledRows, type Kind, type OptionValues, validateOptions } from "./option-values";
 import { parseAmount } from "./parse-amount";
 
@@ -24,12 +25,8 @@ export const systemOf = ({ system }: VoteValues): System => (system === "electio
 
 export const isSecret = (values: VoteValues): boolean => values.secret && canBeSecret(systemOf(values));
 
-export function voteValuesOf({
-  system,
-  choices,
-  rules,
-  body,
-}: Pick<Schemas["Proposal"], "system" | "choices" | "rules" | "body">): VoteValues {
+export function voteValuesOf(vote: Pick<Schemas["Proposal"], "system" | "choices" | "rules" | "body">): VoteValues {
+  const { system, choices, rules, body } = vote;
   const { method = {}, approval, ties, secret } = rules ?? {};
   const elects = isElection(system, { method });
   const switches = {
@@ -73,12 +70,8 @@ export function validateVote(values: VoteValues): (FieldProblem | null)[] {
   // In a score vote, each option uses 11 answers, one for each score from 0 to 10.
   const maxOptions = Math.floor(MAX_SECRET_ANSWERS / (values.system === "score" ? 11 : 1));
   const isTooLarge = isSecret(values) && choicesOf(values).length > maxOptions;
-  return hasOptions(values.system)
-    ? [
-        ...validateOptions(values.system, values),
-        isTooLarge ? { field: "secret", rule: "", message: text("flaw.secret", { most: maxOptions }) } : null,
-      ]
-    : [];
+  const tooLarge = errorIf(isTooLarge, "secret", text("flaw.secret", { most: maxOptions }));
+  return hasOptions(values.system) ? [...validateOptions(values.system, values), tooLarge] : [];
 }
 
 /** Adds the voting system's parameters from the form, such as seats or budget, to the rules. */

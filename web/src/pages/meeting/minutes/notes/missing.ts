@@ -20,15 +20,8 @@ export function missingIn(meeting: Meeting, floor: Floor | null, { proxies, corr
 function missingAt({ id, voting, votes, amendments }: Item, floor: Floor | null): string[] {
   const pending = (floor?.votes ?? [])
     .filter(({ itemId, phase }) => itemId === id && phase !== "CLOSED" && phase !== "CANCELED")
-    .map(({ phase }) =>
-      text(
-        phase === "PAPER"
-          ? "missing.sheet"
-          : phase === "ACTIVE" || phase === "PENDING"
-            ? "missing.open"
-            : "missing.count",
-      ),
-    );
+    .map(({ phase }) => (phase === "PAPER" ? "sheet" : phase === "ACTIVE" || phase === "PENDING" ? "open" : "count"))
+    .map((step) => text(`missing.${step}`));
   const last = votes.findLast((vote) => !countsForNothing(vote));
   const isUndecided = last === undefined || last.outcome === "NO_QUORUM" || last.outcome === "TIED";
   const waiting = amendments.filter(

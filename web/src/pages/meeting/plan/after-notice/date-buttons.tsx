@@ -12,12 +12,12 @@ import { rethrowAt } from "../../agenda/item-values";
 import { useSpaceFacts } from "../../agenda/with-space-facts";
 import { serverNow } from "../../core/clock";
 import type { LiveMeeting } from "../../core/use-meeting";
-import { requireTime } from "../../register/officer-input";
+import { reloading, requireTime } from "../../register/officer-input";
 import { useRegister } from "../../register/use-register";
 import { useSpaceZone } from "../../register/use-space-zone";
 import { explainRefusal } from "../plan-errors";
 import { hasPlace } from "../plan-facts";
-import { announceCorrection, Consequences, reloading, savePlan } from "../save-plan";
+import { announceCorrection, Consequences, savePlan } from "../save-plan";
 import { postponed, storedPlan } from "../stored-plan";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");

@@ -115,14 +115,8 @@ function Action({ hint, children }: { hint: ComponentChildren; children: Compone
 
 function DeleteRehearsal({ live: { meeting, space } }: Pick<Props, "live">) {
   const remove = async () => {
-    if (
-      await confirm({
-        title: text("rehearsal.delete"),
-        body: text("rehearsal.delete.hint"),
-        action: text("rehearsal.delete"),
-        isDangerous: true,
-      })
-    ) {
+    const label = text("rehearsal.delete");
+    if (await confirm({ title: label, body: text("rehearsal.delete.hint"), action: label, isDangerous: true })) {
       await api.delete("/api/v1/meetings/{id}", { path: { id: meeting.id } });
       await navigate(`/s/${space?.slug}/meetings`, { replace: true });
     }

@@ -9,10 +9,10 @@ import { throwIfInvalid } from "../../../write/validation";
 import { rethrowAt } from "../../agenda/item-values";
 import { isSame } from "../../agenda/keep-stored";
 import type { LiveMeeting } from "../../core/use-meeting";
+import { reloading } from "../../register/officer-input";
 import { OfficerFields } from "../officer-fields";
 import { explainRefusal, planField, validateOfficers } from "../plan-errors";
 import type { Officers } from "../plan-facts";
-import { reloading } from "../save-plan";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
@@ -30,21 +30,16 @@ export function OfficersForm({ live }: { live: LiveMeeting }) {
     }
     throwIfInvalid(validateOfficers(officers));
     const stepsDown = !offices.isAdmin && officers.chairId !== read.chairId;
-    if (
-      stepsDown &&
-      !(await confirm({
-        title: text("officers.step-down"),
-        body: text("officers.step-down.hint"),
-        action: text("officers.save"),
-      }))
-    ) {
+    const ask = { title: text("officers.step-down"), body: text("officers.step-down.hint") };
+    if (stepsDown && !(await confirm({ ...ask, action: text("officers.save") }))) {
       return;
     }
-    const request = { path: { id: meeting.id }, body: officers, ifMatch: etag };
-    live.apply(
-      (await api.put("/api/v1/meetings/{id}/officers", request).catch(reloading(live)).catch(rethrowAt(planField)))
-        .data,
-    );
+    const request = api.put("/api/v1/meetings/{id}/officers", {
+      path: { id: meeting.id },
+      body: officers,
+      ifMatch: etag,
+    });
+    live.apply((await request.catch(reloading(live)).catch(rethrowAt(planField))).data);
     setEdit(null);
     toast(text("officers.saved"));
   };

@@ -10,11 +10,11 @@ import { messages } from "../../../../i18n/messages";
 import { navigate } from "../../../../shell/router";
 import { WithSpaceFacts } from "../../agenda/with-space-facts";
 import type { LiveMeeting } from "../../core/use-meeting";
+import { reloading } from "../../register/officer-input";
 import { ShortList } from "../../register/short-list";
 import { type OfficerProps, WithRegister } from "../../register/with-register";
 import { RehearseButton } from "../copy-buttons";
 import { explainRefusal } from "../plan-errors";
-import { reloading } from "../save-plan";
 import { PlanSummary } from "./plan-summary";
 import { PlanWarnings } from "./plan-warnings";
 

@@ -25,7 +25,7 @@ export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps
   const { chairId, secretaryId, tellerIds } = meeting.officers;
   const zone = zoneOf(facts.settings);
   const stored = storedPlan(meeting, facts).items;
-  const names = (ids: string[]) => formatList(ids.map((id) => register.byId.get(id)?.name ?? "…"));
+  const names = (ids: string[]) => formatList(ids.map(register.nameOf));
   const rows: [string, ComponentChildren][] = [
     [text("convener"), convener],
     [text("form"), text(`form.${form}`)],
