@@ -73,7 +73,6 @@ function BackLink() {
   );
 }
 
-/** Links the identity to the account that is signed in. */
 function LinkIdentity({ callback }: { callback: OidcCallback }) {
   const name = useGet("/api/v1/auth/oidc").data?.name ?? "";
   const send = async ({ currentPassword = "" }) => {

@@ -2,6 +2,6 @@
 import "../meeting/agenda/with-space-facts";
 import "../meeting/register/officer-input";
 import "../meeting/register/person-picker";
-import "../meeting/register/short-list";
+import "../meeting/register/show-more-list";
 import "../meeting/register/use-register";
 import "../meeting/register/with-register";

@@ -5,11 +5,11 @@ import { lazy } from "../../components/loading/lazy";
 import { Page } from "../../components/page/page";
 import { SignInLink } from "../../components/page/sign-in-link";
 import { messages } from "../../i18n/messages";
-import { startHref, WaysIn } from "./ways-in";
+import { startHref, UseCaseCards } from "./use-case-cards";
 
 const text = messages<typeof import("../../i18n/home.en.json")>("home");
 const LatestResult = lazy(() => import("./latest-result"), ["showcase"], null, "at-once");
-const ShownSpaces = lazy(() => import("./shown-spaces"), ["showcase", "spaces"], null, "at-once");
+const ShowcasedSpaces = lazy(() => import("./showcased-spaces"), ["showcase", "spaces"], null, "at-once");
 const OpenVotes = lazy(() => import("./open-votes"), ["showcase"], null, "at-once");
 
 /** The start page for guests. It presents the product, or the organisation that the installation belongs to. */
@@ -58,8 +58,8 @@ export function GuestHome() {
         }
       >
         {result}
-        <WaysIn />
-        {data && first && <ShownSpaces spaces={data.spaces} />}
+        <UseCaseCards />
+        {data && first && <ShowcasedSpaces spaces={data.spaces} />}
       </Page>
     </div>
   );

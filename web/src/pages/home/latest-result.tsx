@@ -24,7 +24,7 @@ export default function LatestResult({ spaces: [space, ...others], singleOrganis
     query: { spaceId: space?.id, stage: "ACCEPTED", sort: "-endsAt", limit: 20 },
   });
   if (!space) {
-    return singleOrganisation ? null : <Example />;
+    return singleOrganisation ? null : <ExampleResult />;
   }
   // Skip the votes of meetings, because a meeting may have repeated the vote.
   const votes = accepted.data?.items.filter(({ system, meeting }) => system === "basic" && !meeting) ?? [];
@@ -62,7 +62,7 @@ function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
       <h2 dir="auto">
         <a href={`/p/${vote.id}`}>{vote.title}</a>
       </h2>
-      <Sides scores={scores.map(({ score }) => score)} total={cast.weight} scale={space} />
+      <ScoreBars scores={scores.map(({ score }) => score)} total={cast.weight} scale={space} />
       <p class="hero-check">
         <span>{text("recount")}</span>
         <a class="button small" href={`/p/${vote.id}/check`}>
@@ -74,7 +74,7 @@ function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
   );
 }
 
-function Example() {
+function ExampleResult() {
   return (
     <div class="card">
       <p class="hero-source">
@@ -82,13 +82,13 @@ function Example() {
         <StateBadge state="COMPLETED" system="basic" />
       </p>
       <h2>{text("example.title")}</h2>
-      <Sides scores={["34", "9", "3"]} total="46" scale={{}} />
+      <ScoreBars scores={["34", "9", "3"]} total="46" scale={{}} />
       <p class="hero-check">{text("recount")}</p>
     </div>
   );
 }
 
-function Sides({ scores, total, scale }: { scores: readonly string[]; total: string; scale: WeightScale }) {
+function ScoreBars({ scores, total, scale }: { scores: readonly string[]; total: string; scale: WeightScale }) {
   return (
     <ul class="hero-sides">
       {SIDES.slice(0, scores.length).map(([label, tone], i) => (

@@ -3,7 +3,7 @@ import { Section } from "../../components/page/page";
 import { Time } from "../../components/text/time";
 import { SpaceLabel } from "../../connected/space-label";
 import { messages } from "../../i18n/messages";
-import { byDate } from "../meeting/plan/meeting-order";
+import { sortMeetingsByDate } from "../meeting/plan/meeting-order";
 
 const text = messages<typeof import("../../i18n/meeting.en.json")>("meeting");
 
@@ -14,7 +14,7 @@ export default function MyMeetings({ meetings }: { meetings: readonly Meeting[] 
   return (
     <Section title={text("meetings")}>
       <ul class="cards">
-        {byDate(meetings, Date.now()).map((meeting) => (
+        {sortMeetingsByDate(meetings, Date.now()).map((meeting) => (
           <MeetingCard key={meeting.id} {...meeting} />
         ))}
       </ul>

@@ -9,7 +9,7 @@ import { type LinkProps, NextStepLinks } from "./link-states";
 const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
 /** Handles a link that confirms an e-mail address, changes to it, or undoes the change. */
-export function AddressLink({ link, token }: LinkProps) {
+export function EmailAddressLink({ link, token }: LinkProps) {
   const kind = link.kind as "CONFIRM_ADDRESS" | "CHANGE_ADDRESS" | "UNDO_ADDRESS_CHANGE";
   const [isDone, setDone] = useState(false);
   const values = { address: <bdi>{link.address}</bdi>, handle: <bdi>@{link.words["handle"]}</bdi> };

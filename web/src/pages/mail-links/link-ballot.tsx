@@ -21,13 +21,12 @@ const LinkResult = lazy(() => import("./link-result"), ["ballot", "result"], <Sk
 const PRIVATE_FILE_ACCESS = { addressOf: signedUrlOf };
 const PUBLIC_FILE_ACCESS = {};
 
-export function LinkBallot({
-  id,
-  grant: { voter, space, resultOnly },
-}: {
+interface Props {
   id: string;
   grant: Schemas["BallotAccess"];
-}) {
+}
+
+export function LinkBallot({ id, grant: { voter, space, resultOnly } }: Props) {
   const loaded = useGet("/api/v1/proposals/{id}", { path: { id } });
 
   return (

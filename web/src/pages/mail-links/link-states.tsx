@@ -11,7 +11,6 @@ import { useStore } from "../../store";
 
 const text = messages<typeof import("../../i18n/link.en.json")>("link");
 
-/** The props of the page for each kind of link. */
 export interface LinkProps {
   link: Schemas["Link"];
   token: string;
@@ -57,7 +56,6 @@ export function ClosedLink({ problem }: { problem: Problem | null }) {
   );
 }
 
-/** Links to the sign-in and the start page. */
 export function NextStepLinks() {
   const isGuest = useStore(account) === null;
   return (

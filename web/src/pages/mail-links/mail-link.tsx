@@ -3,7 +3,7 @@ import { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { navigate } from "../../shell/router";
-import { AddressLink } from "./address-link";
+import { EmailAddressLink } from "./address-link";
 import { InvitationLink } from "./invitation-link";
 import { ClosedLink, LoadingLink } from "./link-states";
 import { ResetPasswordLink } from "./reset-password-link";
@@ -12,11 +12,11 @@ import { mailedProposalPath, useLinkToken, useMailLanguage } from "./use-link-to
 
 const PAGES = {
   ACCEPT_INVITATION: InvitationLink,
-  CHANGE_ADDRESS: AddressLink,
-  CONFIRM_ADDRESS: AddressLink,
+  CHANGE_ADDRESS: EmailAddressLink,
+  CONFIRM_ADDRESS: EmailAddressLink,
   RESET_PASSWORD: ResetPasswordLink,
   SIGN_IN: SignInByLink,
-  UNDO_ADDRESS_CHANGE: AddressLink,
+  UNDO_ADDRESS_CHANGE: EmailAddressLink,
 };
 
 /**

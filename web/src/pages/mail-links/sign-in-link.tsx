@@ -33,7 +33,6 @@ export function SignInByLink({ link, token }: LinkProps) {
   );
 }
 
-/** Asks for the second factor after a link. */
 export function SecondStepPage({ step }: { step: SecondStep }) {
   const [isExpired, setExpired] = useState(false);
   return (

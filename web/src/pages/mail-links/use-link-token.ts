@@ -19,7 +19,7 @@ export function useLinkToken(): string {
   return token;
 }
 
-/** Makes this tab forget the token of the current page. */
+/** Removes the current page's link token from the tab's storage. */
 export function forgetLinkToken(): void {
   tabStorage.removeItem(storageKey());
   history.replaceState(history.state, "", location.pathname + location.search);

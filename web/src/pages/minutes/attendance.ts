@@ -5,7 +5,7 @@ import { language } from "../../i18n/language";
 import { messages } from "../../i18n/messages";
 import { formatList, formatNumber } from "../../i18n/numbers";
 import { formatAmount, unitWeight } from "../../i18n/weights";
-import { type Block, MAX_ROWS_ON_A_PAGE, paragraphs, tables, together } from "./blocks";
+import { type Block, keepTogether, MAX_ROWS_ON_A_PAGE, paragraphs, tables } from "./blocks";
 import type { Participant } from "./participants";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
@@ -15,7 +15,7 @@ const MAX_ROWS = 30;
 
 const nameOf = (name: string | null) => name ?? text("closed-account");
 
-export function attendance(
+export function attendanceSection(
   proposal: Schemas["Proposal"],
   { eligible, cast }: ResultDocument,
   participants: readonly Participant[] | null,
@@ -40,13 +40,13 @@ export function attendance(
     ...rowIfPositive(text("represented"), represented),
   ];
   const blocks = [
-    ...together([
+    ...keepTogether([
       { type: "HEADING", text: text("attendance") },
       { type: "FACTS", rows },
     ]),
     ...(participants ? participantList(participants, proposal, unit, namesOnly) : paragraphs(text("too-many"))),
   ];
-  return (participants?.length ?? 0) <= MAX_ROWS_ON_A_PAGE ? together(blocks) : blocks;
+  return (participants?.length ?? 0) <= MAX_ROWS_ON_A_PAGE ? keepTogether(blocks) : blocks;
 }
 
 function participantList(

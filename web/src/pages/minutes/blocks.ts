@@ -19,7 +19,7 @@ export function paragraphs(text: string, type: Block["type"] = "PARAGRAPH"): Blo
 }
 
 /** Keeps the blocks on one page. */
-export function together(blocks: readonly Block[]): Block[] {
+export function keepTogether(blocks: readonly Block[]): Block[] {
   return blocks.map((block, i) => (i === 0 ? block : { ...block, keepWithPrevious: true }));
 }
 
@@ -28,7 +28,7 @@ export function tables(table: Table): Block[] {
   const parts = Math.max(1, Math.ceil(((table[0]?.length ?? 1) - 1) / MAX_COLUMNS));
   return Array.from({ length: parts }, (_, part) => ({
     type: "TABLE",
-    rows: fitted(
+    rows: splitLongCells(
       table
         .map(([name = "", ...cells]) => [name, ...cells.slice(part * MAX_COLUMNS, (part + 1) * MAX_COLUMNS)])
         .filter((row, i) => part === 0 || i === 0 || row.slice(1).some((cell) => cell !== "")),
@@ -37,7 +37,7 @@ export function tables(table: Table): Block[] {
 }
 
 /** Splits cells that are too long across additional rows. */
-export function fitted(table: Table): Table {
+export function splitLongCells(table: Table): Table {
   return table.flatMap((row) => {
     const cells = row.map((cell) => cell.match(CELL_PART) ?? [""]);
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, i) =>
@@ -51,7 +51,7 @@ const MAX_TEXTS = 8000;
 const MAX_CHARACTERS = 300_000;
 
 /** Splits blocks into as few documents as the API's limits allow. */
-export function volumes(blocks: readonly Block[]): Block[][] {
+export function splitIntoDocuments(blocks: readonly Block[]): Block[][] {
   const all: Block[][] = [[]];
   let [texts, characters] = [0, 0];
   for (const block of blocks) {

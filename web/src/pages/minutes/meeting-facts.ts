@@ -8,12 +8,15 @@ import type { Table } from "./blocks";
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
 
 /** The ids of the people whom `meetingFacts` names. */
-export function namedIn({ meeting }: Schemas["Proposal"], { paper }: Schemas["ResultView"]): string[] {
+export function namedPeopleIds({ meeting }: Schemas["Proposal"], { paper }: Schemas["ResultView"]): string[] {
   return [...(meeting?.excluded ?? []), ...(paper ? [paper.enteredBy, paper.confirmedBy, ...paper.setAside] : [])];
 }
 
 /** The labels of the voting methods that were used: online, on paper or by show of hands. */
-export function waysOf({ meeting }: Schemas["Proposal"], { paper, result: { cast } }: Schemas["ResultView"]): string[] {
+export function votingMethodsOf(
+  { meeting }: Schemas["Proposal"],
+  { paper, result: { cast } }: Schemas["ResultView"],
+): string[] {
   const isOnline = paper ? Number(cast.ballots) > paper.ballots : !meeting?.heldAt;
   return [...(isOnline ? [text("way.online")] : []), ...(paper ? [text(`way.${paper.way}`)] : [])];
 }
@@ -39,7 +42,7 @@ export function meetingFacts(
   ];
   const circumstances = [
     [text("kind"), kinds.filter(Boolean).join(" · ")],
-    [text("way"), formatList(waysOf(proposal, view))],
+    [text("way"), formatList(votingMethodsOf(proposal, view))],
     [text("excluded"), listed(...meeting.excluded)],
   ];
   const rows = [

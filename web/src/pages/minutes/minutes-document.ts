@@ -18,8 +18,8 @@ import { modelOfResult, type ThresholdStatus } from "../../results/view-model";
 import { votingSentences } from "../../rules/voting-sentences";
 import { timelineOf } from "../proposal/timeline";
 import type { DiffPiece } from "../proposal/versions/diff";
-import { attendance } from "./attendance";
-import { type Block, fitted, MAX_ROWS_ON_A_PAGE, paragraphs, tables, together } from "./blocks";
+import { attendanceSection } from "./attendance";
+import { type Block, keepTogether, MAX_ROWS_ON_A_PAGE, paragraphs, splitLongCells, tables } from "./blocks";
 import { meetingFacts } from "./meeting-facts";
 import type { Participant } from "./participants";
 import { resultTables } from "./result-tables";
@@ -43,13 +43,13 @@ export interface DecidedVote {
 }
 
 /** Details that the user enters. A missing value is printed as a blank line to fill in by hand. */
-export interface Meeting {
+export interface MinutesDetails {
   place?: string;
   chair?: string;
   secretary?: string;
 }
 
-export interface MinutesContext extends Meeting {
+export interface MinutesContext extends MinutesDetails {
   spaceName: string;
   zone: string;
   /** The platform's base URL. */
@@ -88,7 +88,7 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
       ...votes.flatMap((vote) => [
         ...questionSection(vote, context),
         ...procedureSection(vote, context),
-        ...attendance(
+        ...attendanceSection(
           vote.proposal,
           vote.result.result,
           vote.participants === undefined ? [] : vote.participants,
@@ -96,7 +96,7 @@ export function minutesDocument(votes: readonly DecidedVote[], context: MinutesC
         ),
         ...context.trust(vote),
         ...outcomeSection(vote),
-        ...proof(hashesOf(vote), `/p/${vote.proposal.id}/check`, context),
+        ...proofSection(hashesOf(vote), `/p/${vote.proposal.id}/check`, context),
       ]),
       // The signatures share their page with the last result.
       { type: "PARAGRAPH", text: text("sign.for", { numbers }), keepWithPrevious: true },
@@ -134,16 +134,16 @@ function wording(
   const candidates = profiles.flatMap(({ photo, statement }, i) => {
     const picture = fileKeyOf(`/images/${photo}`);
     return picture || statement
-      ? together([
+      ? keepTogether([
           { type: "PROFILE", text: choices[i] ?? "", ...(picture ? { picture } : {}) },
           ...textBlocks(statement),
         ])
       : [];
   });
-  return [...headed(text("text"), textBlocks(intro)), ...headed(text("candidates"), candidates)];
+  return [...withHeading(text("text"), textBlocks(intro)), ...withHeading(text("candidates"), candidates)];
 }
 
-export function headed(heading: string, blocks: readonly Block[]): Block[] {
+export function withHeading(heading: string, blocks: readonly Block[]): Block[] {
   return blocks.length === 0 ? [] : [{ type: "HEADING", text: heading }, ...blocks];
 }
 
@@ -165,8 +165,8 @@ function outcomeSection({ proposal, result: { result, decidedBy } }: DecidedVote
     ...paragraphs(headline, "EMPHASIS"),
     ...paragraphs(isTieRepeated ? `${why} ${steps("runoff.follows")}` : why),
   ];
-  const blocks = headed(heading, [...numbers, ...together(verdict)]);
-  return numbers.flatMap(({ rows }) => rows).length <= MAX_ROWS_ON_A_PAGE ? together(blocks) : blocks;
+  const blocks = withHeading(heading, [...numbers, ...keepTogether(verdict)]);
+  return numbers.flatMap(({ rows }) => rows).length <= MAX_ROWS_ON_A_PAGE ? keepTogether(blocks) : blocks;
 }
 
 function thresholdRow({ name, base, measured, needed, comparison, holds, scale }: ThresholdStatus): string[] {
@@ -180,7 +180,7 @@ function thresholdRow({ name, base, measured, needed, comparison, holds, scale }
   ];
 }
 
-export function secrecy({ proposal, result: { result, paper }, trustees = [] }: DecidedVote): string[][] {
+export function secrecyRows({ proposal, result: { result, paper }, trustees = [] }: DecidedVote): string[][] {
   if (proposal.rules?.secret && paper?.ballots === Number(result.cast.ballots)) {
     return [[text("secret"), text("way.PAPER")]];
   }
@@ -208,7 +208,7 @@ export function rulesOf({ proposal }: DecidedVote): string[] {
 }
 
 export function ruleList(heading: string, sentences: readonly string[]): Block[] {
-  return headed(heading, sentences.length > 0 ? [{ type: "LIST", rows: sentences.map((one) => [one]) }] : []);
+  return withHeading(heading, sentences.length > 0 ? [{ type: "LIST", rows: sentences.map((one) => [one]) }] : []);
 }
 
 function procedureSection(vote: DecidedVote, { zone, now }: MinutesContext): Block[] {
@@ -220,14 +220,14 @@ function procedureSection(vote: DecidedVote, { zone, now }: MinutesContext): Blo
   all.sort(([, one], [, other]) => Date.parse(one) - Date.parse(other));
   return [
     ...ruleList(text("rules"), rulesOf(vote)),
-    ...together([
+    ...keepTogether([
       { type: "HEADING", text: text("times") },
       {
         type: "FACTS",
-        rows: fitted([
+        rows: splitLongCells([
           ...all.map(([name, at]) => [name, formatExact(new Date(at), zone)]),
           ...meetingFacts(proposal, result, vote.names),
-          ...secrecy(vote),
+          ...secrecyRows(vote),
         ]),
       },
     ]),
@@ -244,7 +244,7 @@ function hashesOf({ proposal, result, block }: DecidedVote): string[][] {
 }
 
 /** Hashes, the checkpoint of the log, and a QR code for the page at `path` that checks them. */
-export function proof(own: string[][], path: string, { origin, checkpoint, logKey }: MinutesContext): Block[] {
+export function proofSection(own: string[][], path: string, { origin, checkpoint, logKey }: MinutesContext): Block[] {
   const hashes = [
     ...own,
     [text("log.origin"), checkpoint.origin],

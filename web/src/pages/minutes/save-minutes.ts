@@ -8,8 +8,8 @@ import { canHash } from "../../crypto/sha256";
 import { localZone } from "../../i18n/dates";
 import { language } from "../../i18n/language";
 import { loadMessages, messages } from "../../i18n/messages";
-import { namedIn } from "./meeting-facts";
-import { type DecidedVote, type Meeting, type MinutesContext, minutesDocument } from "./minutes-document";
+import { namedPeopleIds } from "./meeting-facts";
+import { type DecidedVote, type MinutesContext, type MinutesDetails, minutesDocument } from "./minutes-document";
 import { loadNames, loadParticipants } from "./participants";
 
 const text = messages<typeof import("../../i18n/minutes.en.json")>("minutes");
@@ -19,7 +19,7 @@ export const MINUTES_AREAS = ["minutes", "proposal", "result", "rules", "verdict
 export async function saveMinutes(
   spaceId: string,
   ids: readonly string[],
-  { withNames = true, ...meeting }: Meeting & { withNames?: boolean } = {},
+  { withNames = true, ...meeting }: MinutesDetails & { withNames?: boolean } = {},
   format: Schemas["DocumentFormat"] = "PDF",
 ): Promise<void> {
   await loadMessages(MINUTES_AREAS, language());
@@ -31,7 +31,7 @@ export async function saveMinutes(
   votes.sort((one, other) => one.proposal.number - other.proposal.number);
   const { space, settings } = (await api.get("/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: spaceId } }))
     .data;
-  const context = await contextOf(space.name, settings.settings.voting?.timeZone);
+  const context = await loadMinutesContext(space.name, settings.settings.voting?.timeZone);
   const numbers = new Set([votes[0]?.proposal.number, votes.at(-1)?.proposal.number]);
   await saveDocument(minutesDocument(votes, { ...meeting, ...context }), format, [space.slug, ...numbers]);
 }
@@ -56,7 +56,7 @@ export async function loadResult(id: string): Promise<Pick<DecidedVote, "proposa
 
 async function loadVote(id: string, names: Map<string, string>, withParticipants: boolean): Promise<DecidedVote> {
   const { proposal, result } = await loadResult(id);
-  await loadNames(namedIn(proposal, result), names);
+  await loadNames(namedPeopleIds(proposal, result), names);
   return {
     proposal,
     result,
@@ -68,9 +68,12 @@ async function loadVote(id: string, names: Map<string, string>, withParticipants
 }
 
 /** Call this after loading the votes, so that the log checkpoint covers them. */
-export async function contextOf(spaceName: string, zone: string | null | undefined): Promise<MinutesContext> {
+export async function loadMinutesContext(spaceName: string, zone: string | null | undefined): Promise<MinutesContext> {
   const checkpoint = await fetchCheckpoint();
-  const [{ textBlocks, diffTexts }, { trust }] = await Promise.all([import("./text-blocks"), import("./trust")]);
+  const [{ textBlocks, diffTexts }, { trustSection: trust }] = await Promise.all([
+    import("./text-blocks"),
+    import("./trust"),
+  ]);
   return {
     spaceName,
     zone: zone ?? localZone(),

@@ -4,21 +4,21 @@ import "../chunks/statement";
 import { statementOf } from "../../audit/statement/statement";
 import { messages } from "../../i18n/messages";
 import { remarksOf, trustRows, waiverRows } from "../proposal/audit/statement-rows";
-import { type Block, fitted, paragraphs, together } from "./blocks";
+import { type Block, keepTogether, paragraphs, splitLongCells } from "./blocks";
 import type { DecidedVote } from "./minutes-document";
 
 const text = messages<typeof import("../../i18n/verdict.en.json")>("verdict");
 
-export function trust({ proposal, result: { result }, statement, names }: DecidedVote): Block[] {
+export function trustSection({ proposal, result: { result }, statement, names }: DecidedVote): Block[] {
   const { title, rules, meeting } = proposal;
   const verdict = meeting ? statement : statementOf({ title, rules: rules ?? {}, result }, proposal);
-  return together([
+  return keepTogether([
     { type: "HEADING", text: text("heading") },
     ...(verdict
       ? [
           {
             type: "FACTS" as const,
-            rows: fitted(
+            rows: splitLongCells(
               [...trustRows(verdict), ...waiverRows(verdict, names)].map(({ label, value }) => [label, value]),
             ),
           },

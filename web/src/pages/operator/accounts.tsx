@@ -12,6 +12,8 @@ import { AccountRow } from "./account-row";
 import { OperatorLayout } from "./layout";
 
 const text = messages<typeof import("../../i18n/operator.en.json")>("operator");
+const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i;
+
 type Status = Schemas["AccountStatus"];
 
 /** The operators' page that lists and searches all accounts. */
@@ -58,11 +60,8 @@ export function toAccountFilter(typed: string): { id?: string; email?: string; w
   if (/^0x.{40}$/.test(name)) {
     return { wallet: name };
   }
-  return name === ""
-    ? {}
-    : /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(name)
-      ? { id: name }
-      : name.includes("@")
-        ? { email: name }
-        : { handle: name };
+  if (UUID.test(name)) {
+    return { id: name };
+  }
+  return name === "" ? {} : name.includes("@") ? { email: name } : { handle: name };
 }

@@ -40,10 +40,10 @@ function Overview() {
             ))}
           </ul>
           <Await of={mail} fallback={<Skeleton rows={1} />}>
-            {(queue) => <Mail {...queue} />}
+            {(queue) => <MailQueueCard {...queue} />}
           </Await>
           {found.chains.map((chain) => (
-            <Chain key={chain.id} {...chain} />
+            <ChainCard key={chain.id} {...chain} />
           ))}
           {found.chains.length === 0 && <p class="card quiet">{text("chain.none")}</p>}
           <p>
@@ -55,7 +55,7 @@ function Overview() {
   );
 }
 
-function Mail({ waiting, oldestAt, paused }: Schemas["MailQueue"]) {
+function MailQueueCard({ waiting, oldestAt, paused }: Schemas["MailQueue"]) {
   return (
     <div class="card">
       <div class="with-badge">
@@ -74,7 +74,7 @@ function Mail({ waiting, oldestAt, paused }: Schemas["MailQueue"]) {
   );
 }
 
-function Chain({ name, latestBlockAt }: Schemas["ChainState"]) {
+function ChainCard({ name, latestBlockAt }: Schemas["ChainState"]) {
   return (
     <div class="card">
       <div class="with-badge">

@@ -19,27 +19,27 @@ import { ProposalByline } from "./byline";
 import type { CountedQuorum } from "./facts/fact-texts";
 import { ProposalFacts } from "./facts/proposal-facts";
 import { spacePartsOf } from "./kind/vote-kinds";
+import { LoadingPlaceholder, useHasScrolledPast } from "./loading-placeholder";
 import { ProposalNotices } from "./notices";
 import { useProposalContext } from "./proposal-context";
 import { ProposalText } from "./proposal-text";
 import { PublishedNotice } from "./published-notice";
-import { ReservedSpace, useHasScrolledPast } from "./reserved-space";
 import { isVotingOver, millisUntilStateChange } from "./timeline";
 import { VotePanel } from "./vote/vote-panel";
 import { isLinkToVote, SignInToVote, VoteAnchor } from "./vote-anchor";
 
 const text = messages<typeof import("../../i18n/proposal.en.json")>("proposal");
 
-const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <ReservedSpace />);
-const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <ReservedSpace />);
+const ActionsSection = lazy(() => import("./actions/actions-section"), ["actions", "roles"], <LoadingPlaceholder />);
+const SignaturesSection = lazy(() => import("./signatures"), ["roles"], <LoadingPlaceholder />);
 const EndButtons = lazy(() => import("./end-buttons"), ["meeting"], null, "at-once");
 const TurnoutLink = lazy(() => import("./turnout/turnout-link"), ["turnout"], null);
 const VersionHistory = lazy(
   () => import("./versions/version-history"),
   ["versions", "actions", "roles"],
-  <ReservedSpace />,
+  <LoadingPlaceholder />,
 );
-const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"], <ReservedSpace />);
+const Discussion = lazy(() => import("./discussion/discussion"), ["discussion"], <LoadingPlaceholder />);
 
 /** A title with more characters gets a smaller font, to leave room for the ballot on a phone. */
 const LONG_TITLE = 80;
@@ -60,7 +60,7 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
         {mustSignIn ? (
           <SignInToVote />
         ) : (
-          <Await of={{ ...loaded, data: proposal }} fallback={<ReservedSpace />}>
+          <Await of={{ ...loaded, data: proposal }} fallback={<LoadingPlaceholder />}>
             {(data) => <ProposalContent proposal={data} overview={overview} reload={loaded.reload} moveEnd={moveEnd} />}
           </Await>
         )}
@@ -69,7 +69,6 @@ export default function ProposalPage({ params: { id = "" } }: PageProps) {
   );
 }
 
-/** The space that decides, and the number of the proposal in it. */
 function SpaceAndNumber({ space, number }: { space: Schemas["Space"] | undefined; number: number }) {
   const identity = spacePartsOf(space)?.identity;
   return (
@@ -145,7 +144,7 @@ function ProposalContent({ proposal: loaded, overview, reload, moveEnd }: Conten
   );
 }
 
-/** Content below a `ReservedSpace` stays hidden, unless the user has scrolled past it. */
+/** Content below a `LoadingPlaceholder` stays hidden, unless the user has scrolled past it. */
 function ProposalGrid({ children }: { children: ComponentChildren }) {
   return <div class={useHasScrolledPast() ? "proposal past" : "proposal"}>{children}</div>;
 }

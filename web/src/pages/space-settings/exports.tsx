@@ -40,7 +40,6 @@ const loadResult = (id: string, format: Format) =>
 const loadBallots = (id: string, format: Format) =>
   api.file("/api/v1/proposals/{id}/ballots/export", { path: { id }, query: { format, names: true } });
 
-/** One button for each file format. */
 function DownloadButtons({ about, load }: { about: string; load(format: Format): Promise<File> }) {
   return (
     <p class="row manage-files">

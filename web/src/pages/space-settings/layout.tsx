@@ -67,15 +67,13 @@ function SectionPage({ slug, part, isList = false, children }: Props) {
   );
 }
 
-export function Breadcrumbs({
-  slug,
-  managed,
-  isPart = false,
-}: {
+interface BreadcrumbsProps {
   slug: string;
   managed: Loaded<ManagedSpace>;
   isPart?: boolean;
-}) {
+}
+
+export function Breadcrumbs({ slug, managed, isPart = false }: BreadcrumbsProps) {
   return (
     <nav class="trail" aria-label={text("trail")}>
       <a href={`/s/${slug}`} dir="auto">

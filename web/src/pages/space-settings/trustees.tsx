@@ -11,7 +11,7 @@ import { canManage } from "../../rules/roles";
 import type { PageProps } from "../../shell/router";
 import { SpaceSettingsLayout } from "./layout";
 import type { ManagedSpace } from "./managed-space";
-import { NameTrustees } from "./trustees/name-trustees";
+import { AppointTrusteesForm } from "./trustees/appoint-trustees-form";
 import { TrusteeGroup } from "./trustees/trustee-group";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
@@ -30,7 +30,7 @@ function Trustees({ space, role }: ManagedSpace) {
   const { reload } = loaded;
   usePolling(reload, !!loaded.data?.forming);
   const shared = { space, userId: account.value?.id ?? "", canDismiss: canManage(role), reload };
-  const form = () => <NameTrustees spaceId={space.id} onNamed={reload} />;
+  const form = () => <AppointTrusteesForm spaceId={space.id} onAppointed={reload} />;
   return (
     <Await of={loaded} fallback={<Skeleton rows={3} />}>
       {({ forming, ready }) => (

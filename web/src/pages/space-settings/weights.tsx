@@ -51,12 +51,11 @@ function WeightImport({ managed }: { managed: ManagedSpace }) {
   return (
     <div class="stack">
       <p class="row">
-        <ActionButton kind="small" onPress={() => save("xlsx")}>
-          {text("get.xlsx")}
-        </ActionButton>
-        <ActionButton kind="small" onPress={() => save("csv")}>
-          {text("get.csv")}
-        </ActionButton>
+        {(["xlsx", "csv"] as const).map((format) => (
+          <ActionButton key={format} kind="small" onPress={() => save(format)}>
+            {text(`get.${format}`)}
+          </ActionButton>
+        ))}
         <a href={`/s/${managed.space.slug}/settings/about`}>{text("unit")}</a>
       </p>
       <Form action={text("look")} onSubmit={showPreview}>

@@ -89,15 +89,13 @@ function useMeetings({ space, kind: { meetingsQuery: query } }: SpaceContext): S
   return data?.items.filter(({ spaceId }) => spaceId === space.id) ?? (!query || problem ? [] : null);
 }
 
-function MoreMenu({
-  space,
-  topics,
-  onTopic,
-}: {
+interface MoreMenuProps {
   space: Schemas["Space"];
   topics: string[];
   onTopic(label: string): void;
-}) {
+}
+
+function MoreMenu({ space, topics, onTopic }: MoreMenuProps) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>

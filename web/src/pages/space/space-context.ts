@@ -1,6 +1,6 @@
 import type { LoadedSpace, SpaceKind } from "./kind/space-kind";
 
-/** What the layout passes to the pages of a space. */
+/** The data that the layout passes to the pages of a space. */
 export interface SpaceContext extends LoadedSpace {
   kind: SpaceKind;
 }

@@ -15,7 +15,6 @@ const text = messages<typeof import("../../i18n/space.en.json")>("space");
 interface Props {
   problem: DisplayError;
   invitation: Schemas["OwnInvitation"] | null;
-  /** Reads the space and the invitation again. */
   reload(): void;
 }
 

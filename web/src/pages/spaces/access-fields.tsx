@@ -25,10 +25,7 @@ export function AccessFields({ visibility: suggested, joining }: Props) {
         label={text("visibility")}
         value={[visibility]}
         onChoose={(value) => setChosenVisibility(value as Schemas["Visibility"])}
-        options={VISIBILITIES.map((value) => ({
-          value,
-          label: text(`visibility.${value}`),
-        }))}
+        options={VISIBILITIES.map((value) => ({ value, label: text(`visibility.${value}`) }))}
       />
       <p class="hint" role="status">
         {text(`seen.${visibility}`)}
@@ -40,10 +37,7 @@ export function AccessFields({ visibility: suggested, joining }: Props) {
           name="joining"
           label={text("joining")}
           value={[joining]}
-          options={JOININGS.map((value) => ({
-            value,
-            label: text(`joining.${value}`),
-          }))}
+          options={JOININGS.map((value) => ({ value, label: text(`joining.${value}`) }))}
         />
       )}
     </>
@@ -57,10 +51,7 @@ export function StartingWeightField({ isZero }: { isZero: boolean }) {
       name="startingWeight"
       label={text("weight")}
       value={[isZero ? "0" : "1"]}
-      options={(["1", "0"] as const).map((value) => ({
-        value,
-        label: text(`weight.${value}`),
-      }))}
+      options={(["1", "0"] as const).map((value) => ({ value, label: text(`weight.${value}`) }))}
     />
   );
 }

@@ -18,7 +18,7 @@ import { Section } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { ReportButton, reportFacts } from "../proposal/audit/report/report-button";
 import { Verdict } from "../proposal/audit/verdict";
-import { type CheckedArchive, checkArchive, type IsOfLog, isSound } from "./check-archive";
+import { type CheckedArchive, checkArchive, hasPassedChecks, type ShouldCheckLog } from "./check-archive";
 import { MeetingVerdict } from "./meeting-verdict";
 import { useLoaded } from "./use-loaded";
 
@@ -30,13 +30,13 @@ const ArchivedPeople = lazy(() => import("./people/archived-people"), ["auditor"
 
 export interface ArchiveCheckProps {
   source: ArchiveSource;
-  isOfLog?: IsOfLog | undefined;
+  shouldCheckLog?: ShouldCheckLog | undefined;
   /** The name of a space, for the report; null if the reader may not see it. */
   spaceNameOf?(id: string): Promise<string | null>;
   /** Loads the names of a vote's people from the platform. Without it, the user can choose a file of names. */
   loadNames?: ((voteId: string) => Promise<Names>) | undefined;
   /** Set if this is one of many checks on a page. It then shows only the verdict and the results. */
-  isPart?: boolean;
+  isCompact?: boolean;
   /** Called with the outcome, or with null if the archive could not be checked. */
   onChecked?(checked: CheckedArchive | null): void;
   /** Shown after an archive that has passed, and left out of the report. */
@@ -44,9 +44,12 @@ export interface ArchiveCheckProps {
 }
 
 export function ArchiveCheck(props: ArchiveCheckProps) {
-  const { source, isOfLog, onChecked } = props;
+  const { source, shouldCheckLog, onChecked } = props;
   const [percent, setPercent] = useState(0);
-  const outcome = useLoaded(() => checkArchive(source, isOfLog, (part) => setPercent(Math.floor(part * 100))), source);
+  const outcome = useLoaded(
+    () => checkArchive(source, shouldCheckLog, (part) => setPercent(Math.floor(part * 100))),
+    source,
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: each outcome is reported once
   useEffect(() => {
     if (outcome.data || outcome.problem) {
@@ -61,15 +64,15 @@ export function ArchiveCheck(props: ArchiveCheckProps) {
             <Notice>{text(`file.${checked}`)}</Notice>
           </div>
         ) : (
-          <Findings {...props} checked={checked} />
+          <CheckedArchiveView {...props} checked={checked} />
         )
       }
     </Await>
   );
 }
 
-function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
-  const { checked, source, spaceNameOf, loadNames, isPart, children } = props;
+function CheckedArchiveView(props: ArchiveCheckProps & { checked: CheckedArchive }) {
+  const { checked, source, spaceNameOf, loadNames, isCompact, children } = props;
   const { vote, verified } = checked;
   const report = useRef<HTMLDivElement>(null);
   const [key, setKey] = useState<string | null>(null);
@@ -86,7 +89,7 @@ function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
       data-facts={reportFacts(isOtherKey ? { ...verified, anchor: null } : withEnteredKey<Signed>(verified), source)}
     >
       {isOtherKey ? (
-        <OtherKey />
+        <KeyMismatchNotice />
       ) : vote ? (
         <Verdict result={vote.result} {...withEnteredKey(verified)} />
       ) : (
@@ -94,7 +97,7 @@ function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
       )}
     </div>
   );
-  const hasPassed = isSound(verified) && !isOtherKey;
+  const hasPassed = hasPassedChecks(verified) && !isOtherKey;
   const results =
     hasPassed &&
     (vote ? (
@@ -102,7 +105,7 @@ function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
     ) : (
       <ArchivedMeeting votes={verified.read?.votes ?? []} />
     ));
-  if (isPart) {
+  if (isCompact) {
     return (
       <>
         {verdict}
@@ -117,14 +120,14 @@ function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
           <h3 dir="auto">{title}</h3>
           {hasOtherVoters && hasPassed && <Notice tone="danger">{text("other-voters")}</Notice>}
           {verdict}
-          {isSound(verified) && <KeyForm onKey={setKey} />}
+          {hasPassedChecks(verified) && <KeyForm onKey={setKey} />}
           <p role="status">{hasPassed && key !== null && text("key.same")}</p>
           <ReportButton of={report} title={title} spaceOf={spaceOf} />
         </div>
       </Section>
       {results}
       {/* A mistyped fingerprint only hides these, so that the reader's files stay chosen. */}
-      {isSound(verified) && (
+      {hasPassedChecks(verified) && (
         <div hidden={isOtherKey} data-no-report={isOtherKey || undefined}>
           <ArchivedPeople
             source={source}
@@ -140,7 +143,7 @@ function Findings(props: ArchiveCheckProps & { checked: CheckedArchive }) {
 }
 
 /** Reports a fingerprint mismatch. It mentions a typo first, because that is the likeliest cause. */
-function OtherKey() {
+function KeyMismatchNotice() {
   return (
     <Notice tone="danger">
       <p>

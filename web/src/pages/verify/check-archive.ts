@@ -5,14 +5,14 @@ import type { ShownVote } from "../../audit/verify/records";
 import type { Signed, Verification } from "../../audit/verify/verify-vote";
 
 /** Decides whether to check the archive against this platform's public log. */
-export type IsOfLog = (verified: Verification<Signed>, id: string) => boolean | Promise<boolean>;
+export type ShouldCheckLog = (verified: Verification<Signed>, id: string) => boolean | Promise<boolean>;
 
 export type CheckedArchive =
   { vote: ShownVote; verified: Verification } | { vote: null; verified: Verification<VerifiedMeeting> };
 
 export async function checkArchive(
   source: ArchiveSource,
-  isOfLog: IsOfLog | undefined,
+  isOfLog: ShouldCheckLog | undefined,
   onProgress: (part: number) => void,
 ): Promise<CheckedArchive | "no-archive" | "no-result"> {
   const archive = await (await import("../../audit/verify/files/archive")).Archive.open(source).catch(() => null);
@@ -35,11 +35,11 @@ export async function checkArchive(
 }
 
 /** Whether the archive could be read and no check failed. */
-export const isSound = ({ read, findings }: Verification<Signed>): boolean =>
+export const hasPassedChecks = ({ read, findings }: Verification<Signed>): boolean =>
   read !== null && findings.wrong.size === 0;
 
 /** For archives downloaded from this platform: records a finding unless it is the one that was requested. */
-export const expecting =
-  (id: string, isMeeting: boolean): IsOfLog =>
+export const requireArchiveOf =
+  (id: string, isMeeting: boolean): ShouldCheckLog =>
   ({ findings, read }, archived) =>
     findings.require(archived === id && (read === null || "votes" in read === isMeeting), "wording");

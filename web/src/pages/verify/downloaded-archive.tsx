@@ -10,7 +10,7 @@ import { Icon } from "../../components/picture/icon";
 import { canHash } from "../../crypto/sha256";
 import { messages } from "../../i18n/messages";
 import { ArchiveCheck, type ArchiveCheckProps } from "./archive-check";
-import { type CheckedArchive, expecting } from "./check-archive";
+import { type CheckedArchive, requireArchiveOf } from "./check-archive";
 import { useLoaded } from "./use-loaded";
 import { VerifierDownloads } from "./verifier-downloads";
 
@@ -39,7 +39,12 @@ export function DownloadedArchive({ id, isMeeting, download, missing, children, 
       {(archive) => (
         <>
           {canHash() ? (
-            <ArchiveCheck {...more} source={archive} isOfLog={expecting(id, isMeeting)} onChecked={setChecked}>
+            <ArchiveCheck
+              {...more}
+              source={archive}
+              shouldCheckLog={requireArchiveOf(id, isMeeting)}
+              onChecked={setChecked}
+            >
               {children?.(archive)}
             </ArchiveCheck>
           ) : (

@@ -30,14 +30,21 @@ export function PickedArchive({ expected }: { expected?: string }) {
           {expected && id && id !== expected.toLowerCase() && <Notice tone="danger">{text("file.other")}</Notice>}
         </div>
       </div>
-      {source && <ArchiveCheck source={source} isOfLog={isOwn} spaceNameOf={spaceNameOf} onChecked={setChecked} />}
+      {source && (
+        <ArchiveCheck
+          source={source}
+          shouldCheckLog={isFromThisPlatform}
+          spaceNameOf={spaceNameOf}
+          onChecked={setChecked}
+        />
+      )}
       <VerifierDownloads after={checked} />
     </>
   );
 }
 
 /** Whether the archive comes from this platform. Other archives are not compared with its log. */
-async function isOwn({ read }: Verification<Signed>): Promise<boolean> {
+async function isFromThisPlatform({ read }: Verification<Signed>): Promise<boolean> {
   return (await fetchKeys()).some((key) => key.startsWith(`${read?.checkpoint.origin}+`));
 }
 

@@ -21,13 +21,13 @@ import { tabStorage } from "../../storage";
 import { copyValues } from "./draft/copy-values";
 import { DiscardButton } from "./draft/discard-button";
 import { DraftSession } from "./draft/draft-session";
-import { emptyValues, ownRulesOf, validateDraft, valuesOf } from "./draft/draft-values";
+import { draftValuesOf, emptyValues, ownRulesOf, validateDraft } from "./draft/draft-values";
 import { useDraftValues } from "./draft/use-draft-values";
 import { effectiveRules, hasOptions, type Rules } from "./draft-rules";
 import { MoreFields } from "./more-fields";
 import { DraftNotice } from "./publish/draft-notice";
 import { proposeRules, revealsBallots } from "./publish/electorate-rules";
-import { cannotOpen, describePublishError, publishBlocker } from "./publish/publish-blockers";
+import { describePublishError, hasTooFewTrustees, publishBlocker } from "./publish/publish-blockers";
 import { PublishFacts } from "./publish/publish-facts";
 import { withdrawOriginal } from "./publish/withdraw-original";
 import { TextFields } from "./text-fields";
@@ -62,7 +62,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   const [session] = useState(() => new DraftSession(space.id, saved ?? null, keyOf));
   const [initial] = useState(() =>
     saved
-      ? valuesOf(saved.data, settings)
+      ? draftValuesOf(saved.data, settings)
       : source
         ? copyValues(source, settings, space, !!corrects)
         : emptyValues(settings),
@@ -85,7 +85,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   const trustees = useGet(member && rules.secret ? "/api/v1/spaces/{spaceId}/trustees" : null, {
     path: { spaceId: space.id },
   }).data;
-  const lacksTrustees = !!rules.secret && trustees !== null && cannotOpen(trustees);
+  const lacksTrustees = !!rules.secret && trustees !== null && hasTooFewTrustees(trustees);
   const actionsRole = (settings.proposing.actionsRole ?? "OWNER") as Role;
   const mayAddActions = isAtLeast(member?.role, actionsRole);
   const actionsBlocker =

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
 import { agendaText, readAgenda } from "../../../src/pages/meeting/agenda/agenda-lines";
-import { NO_AGENDA, withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { NO_AGENDA, withAgendaText } from "../../../src/pages/meeting/agenda/agenda-values";
 import { kindOf } from "../../../src/pages/meeting/agenda/item-kinds";
 import agendas from "./agendas.json";
 
@@ -61,13 +61,15 @@ it.each([
     "basic",
   ],
 ])("guesses that %s are of the kind %s", (titles, kind) => {
-  const kinds = titles.split("|").map((title) => kindOf(withLines(NO_AGENDA, title, facts).items[0], facts.settings));
+  const kinds = titles
+    .split("|")
+    .map((title) => kindOf(withAgendaText(NO_AGENDA, title, facts).items[0], facts.settings));
 
   expect(kinds).toEqual(kinds.map(() => kind));
 });
 
 it("makes a heading of an item with sub-items, which follow its kind", () => {
-  const { items } = withLines(
+  const { items } = withAgendaText(
     NO_AGENDA,
     "1. Abschluss\na) Bericht\nb) Beschluss\n2. Wahlen\na) Vorsitz\nb) Kasse",
     facts,
@@ -84,10 +86,13 @@ it("makes a heading of an item with sub-items, which follow its kind", () => {
 });
 
 it("guesses anew while a title is typed, until the item is edited", () => {
-  const typed = withLines(withLines(NO_AGENDA, "Wahl", facts), "Wahlordnung", facts);
+  const typed = withAgendaText(withAgendaText(NO_AGENDA, "Wahl", facts), "Wahlordnung", facts);
   const edited = { ...typed, items: [{ ...typed.items[0], isEdited: true }] };
 
-  expect([typed, withLines(edited, "Wahl", facts)].map(({ items }) => items[0].system)).toEqual(["basic", "basic"]);
+  expect([typed, withAgendaText(edited, "Wahl", facts)].map(({ items }) => items[0].system)).toEqual([
+    "basic",
+    "basic",
+  ]);
 });
 
 it.each([
@@ -147,9 +152,9 @@ it("reads a stored agenda back unchanged", () => {
 
 describe("the text of an item", () => {
   const bodiesAfter = (first: string, ...edits: string[]) => {
-    const plain = withLines(NO_AGENDA, first, facts);
+    const plain = withAgendaText(NO_AGENDA, first, facts);
     const start = { ...plain, items: plain.items.map((item, i) => ({ ...item, body: `${i + 1}`, isEdited: true })) };
-    return edits.reduce((old, lines) => withLines(old, lines, facts), start).items.map(({ body }) => body);
+    return edits.reduce((old, lines) => withAgendaText(old, lines, facts), start).items.map(({ body }) => body);
   };
 
   it.each([

@@ -2,12 +2,12 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { withDefaultRules } from "../../../src/count/defaults";
 import { loadMessages } from "../../../src/i18n/messages";
-import { withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { withAgendaText } from "../../../src/pages/meeting/agenda/agenda-values";
 import { withItemKind } from "../../../src/pages/meeting/agenda/item-kinds";
-import { changesNotice, changesOf } from "../../../src/pages/meeting/plan/form/plan-changes";
-import { planOf, planRequest } from "../../../src/pages/meeting/plan/form/plan-values";
+import { changesNotice, planChangesOf } from "../../../src/pages/meeting/plan/form/plan-changes";
+import { planRequest, planValuesOf } from "../../../src/pages/meeting/plan/form/plan-values";
 import { validateCorrection, validatePlan } from "../../../src/pages/meeting/plan/form/validate-plan";
-import { isChangeable, leftUndecided } from "../../../src/pages/meeting/plan/plan-facts";
+import { isChangeable, undecidedMotions } from "../../../src/pages/meeting/plan/plan-facts";
 import { postponed, storedPlan } from "../../../src/pages/meeting/plan/stored-plan";
 import { hasOptions, OTHER_SYSTEMS } from "../../../src/pages/write/draft-rules";
 
@@ -47,8 +47,11 @@ const meeting = (items, details = {}, more = {}) => ({
   items,
   ...more,
 });
-const loaded = (one) => planOf(storedPlan(one, facts), facts);
-const withText = (values, edit) => ({ ...values, agenda: withLines(values.agenda, edit(values.agenda.lines), facts) });
+const loaded = (one) => planValuesOf(storedPlan(one, facts), facts);
+const withText = (values, edit) => ({
+  ...values,
+  agenda: withAgendaText(values.agenda, edit(values.agenda.lines), facts),
+});
 const withFirst = (values, edit) => ({
   ...values,
   agenda: { ...values.agenda, items: values.agenda.items.with(0, { ...edit(values.agenda.items[0]), isEdited: true }) },
@@ -110,7 +113,7 @@ describe.each(ITEMS)("the stored item $id", (one) => {
 describe("a stored meeting", () => {
   const stored = meeting(["a", "b", "c"].map((id) => item(id)));
   const before = storedPlan(stored, facts);
-  const changesBy = (values) => changesOf(before, planRequest(values, facts));
+  const changesBy = (values) => planChangesOf(before, planRequest(values, facts));
 
   it("lets its items follow a new quorum, also if it had none", () => {
     const none = { base: "CAST", comparison: "GE", amount: "0" };
@@ -161,7 +164,7 @@ describe("a stored meeting", () => {
     const later = postponed(before, "2027-11-07T18:00:00Z");
 
     expect(Date.parse(later.endsAt)).toBe(Date.parse("2027-11-07T21:00:00Z"));
-    expect(changesOf(before, later).details).toEqual(["startsAt"]);
+    expect(planChangesOf(before, later).details).toEqual(["startsAt"]);
     expect(planRequest({ ...loaded(stored), startsAt: "2027-11-07T19:00" }, facts).endsAt).toBeNull();
   });
 
@@ -189,5 +192,5 @@ it.each([
   const one = meeting([item("a", "basic", {}, { votes })]);
   const now = Date.parse("2027-10-31T02:00:00Z");
 
-  expect([isChangeable(one, now), leftUndecided(one, now).length]).toEqual([canChange, left]);
+  expect([isChangeable(one, now), undecidedMotions(one, now).length]).toEqual([canChange, left]);
 });

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { type JournalLine, shownLines } from "../../../src/audit/meeting/journal";
 import { deskSearch } from "../../../src/pages/meeting/desk/desk-order";
-import { acceptedTime, isLongBefore, presetTime } from "../../../src/pages/meeting/desk/desk-times";
+import { acceptedTime, defaultBackdatedTime, isLongBeforeStart } from "../../../src/pages/meeting/desk/desk-times";
 
 describe("the desk's list", () => {
   const people = [
@@ -33,10 +33,10 @@ describe("the desk's times", () => {
   it("presets the start, but no time before the notice or a postponement, or after now", () => {
     const postponed = { kind: "CORRECTED", at: "2027-03-01T19:30:00Z", correction: { parts: ["START"] } };
 
-    expect(+presetTime(meeting("2027-03-01T19:10:00Z"), now)).toBe(Date.parse("2027-03-01T19:10:00Z"));
-    expect(+presetTime(meeting("2027-03-01T18:00:00Z"), now)).toBe(Date.parse(NOTICED));
-    expect(+presetTime(meeting("2027-03-01T19:10:00Z", postponed), now)).toBe(Date.parse(postponed.at));
-    expect(+presetTime(meeting("2027-04-01T19:00:00Z"), now)).toBe(now);
+    expect(+defaultBackdatedTime(meeting("2027-03-01T19:10:00Z"), now)).toBe(Date.parse("2027-03-01T19:10:00Z"));
+    expect(+defaultBackdatedTime(meeting("2027-03-01T18:00:00Z"), now)).toBe(Date.parse(NOTICED));
+    expect(+defaultBackdatedTime(meeting("2027-03-01T19:10:00Z", postponed), now)).toBe(Date.parse(postponed.at));
+    expect(+defaultBackdatedTime(meeting("2027-04-01T19:00:00Z"), now)).toBe(now);
   });
 
   it("sends the notice's own time for its minute, and leaves other times alone", () => {
@@ -46,8 +46,8 @@ describe("the desk's times", () => {
   });
 
   it("takes the day before for a mistake, but not the hour before", () => {
-    expect(isLongBefore(meeting("2027-03-02T19:00:00Z"), now)).toBe(true);
-    expect(isLongBefore(meeting("2027-03-01T21:00:00Z"), now)).toBe(false);
+    expect(isLongBeforeStart(meeting("2027-03-02T19:00:00Z"), now)).toBe(true);
+    expect(isLongBeforeStart(meeting("2027-03-01T21:00:00Z"), now)).toBe(false);
   });
 });
 

@@ -1,12 +1,12 @@
 // Tests what a phone derives from the agenda and the floor, and when it must ask the server.
 import { beforeEach, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { carriedBy } from "../../../src/pages/meeting/ballot/ballot-proxies";
+import { giversIncludedIn } from "../../../src/pages/meeting/ballot/ballot-proxies";
 import { isWeighted } from "../../../src/pages/meeting/ballot/weight-warning";
 import { baseTextOf, lacksTexts, proposalOf } from "../../../src/pages/meeting/core/subject/subjects";
-import { lacksEndings } from "../../../src/pages/meeting/member/endings";
+import { currentVoteTerms, noBallotReason, unseenJournalLine } from "../../../src/pages/meeting/member/meeting-member";
 import { exclusionSentences, proxySentences } from "../../../src/pages/meeting/member/representation";
-import { calledTerms, obstacleOf, unseenLine } from "../../../src/pages/meeting/member/seat";
+import { lacksVoteOutcomes } from "../../../src/pages/meeting/member/vote-outcomes";
 import { exampleFloor, exampleMeeting, exampleSeat, textOf, voteOf, votingOf } from "../../mock/meeting-example.mjs";
 
 let [meeting, fee, board] = [];
@@ -71,7 +71,7 @@ it("marks a clashing amendment against the text that its mover saw", () => {
 it("asks for the member's state only if a line of the journal may concern them", () => {
   const floor = { journal: 500, marks: [3, 500] };
 
-  expect([0, 1].map((mark) => unseenLine(floor, { mark, journal: 3 }))).toEqual([null, 500]);
+  expect([0, 1].map((mark) => unseenJournalLine(floor, { mark, journal: 3 }))).toEqual([null, 500]);
 });
 
 it("tells a holder of their proxies without a vote or a list of members", async () => {
@@ -90,7 +90,7 @@ it.each([
   ["an absent holder", { present: false }, "absent"],
   ["an excluded holder", { id: "ben" }, "excluded"],
 ])("decides on a ballot for %s", (_, seat, obstacle) => {
-  expect(obstacleOf({ id: "ada", ...exampleSeat(), ...seat }, { excluded: ["ben"] })).toBe(obstacle);
+  expect(noBallotReason({ id: "ada", ...exampleSeat(), ...seat }, { excluded: ["ben"] })).toBe(obstacle);
 });
 
 describe("a member's page says who has their weight, or why it does not count", () => {
@@ -138,15 +138,15 @@ describe("a member's page says who has their weight, or why it does not count", 
     const floor = { ...exampleFloor(), subjectId: fee.id, vote: null };
     fee.excluded = ["murat"];
 
-    expect(calledTerms(meeting, floor).excluded).toEqual(["murat"]);
-    expect(calledTerms(meeting, { ...floor, vote: opened(fee).vote }).excluded).toEqual([]);
+    expect(currentVoteTerms(meeting, floor).excluded).toEqual(["murat"]);
+    expect(currentVoteTerms(meeting, { ...floor, vote: opened(fee).vote }).excluded).toEqual([]);
   });
 
   it("by the proxies of the vote's opening, not by those of now", () => {
     const seat = { ...holder, holds: [dieter, { ...dieter, id: "late" }] };
     const received = ["dieter", "ended"].map((ownerId) => ({ ownerId, amount: "7" }));
 
-    expect(carriedBy({ voter: { received } }, seat, { excluded: [] })).toEqual({
+    expect(giversIncludedIn({ voter: { received } }, seat, { excluded: [] })).toEqual({
       givers: [{ ...dieter, weight: "7" }],
       others: ["ended"],
     });
@@ -171,5 +171,5 @@ it.each([
 ])("asks for the agenda again only for winners and reasons: %s, %#", (_, item, phase, asks) => {
   const { vote, ...floor } = opened(item(), { phase });
 
-  expect(lacksEndings(meeting, { ...floor, votes: [vote] })).toBe(asks);
+  expect(lacksVoteOutcomes(meeting, { ...floor, votes: [vote] })).toBe(asks);
 });

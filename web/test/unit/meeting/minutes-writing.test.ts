@@ -1,8 +1,8 @@
 // Tests what the page of the minutes sends, and what it lists before a meeting is ended.
 import { beforeAll, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { missingIn } from "../../../src/pages/meeting/minutes/notes/missing";
-import { afterSaving, notesRequest, openEdits } from "../../../src/pages/meeting/minutes/notes/notes-edits";
+import { afterSaving, notesRequest, unsavedEdits } from "../../../src/pages/meeting/minutes/notes/notes-edits";
+import { unfinishedBusiness } from "../../../src/pages/meeting/minutes/notes/unfinished-business";
 import { exampleMeeting } from "../../mock/meeting-example.mjs";
 
 const meeting = { ...exampleMeeting(), notes: "Stored" };
@@ -19,7 +19,7 @@ it("sends only changed texts, each with the text that it replaces", () => {
     [`declarations.${vote.proposalId}`]: "From an earlier release",
   };
 
-  expect(notesRequest(openEdits(draft, meeting))).toEqual({
+  expect(notesRequest(unsavedEdits(draft, meeting))).toEqual({
     notes: "Mine",
     items: {},
     declarations: { [vote.proposalId]: "From an earlier release" },
@@ -50,7 +50,7 @@ it.each([
 ])("lists what an item with the votes %j in the phase %s lacks", (votes, phase, wanted) => {
   const items = [welcome, { ...accounts, votes: votes.map((one) => ({ ...vote, ...one })) }];
 
-  expect(missingIn({ ...meeting, items }, { votes: [{ itemId: accounts.id, phase }] }, NO_ENTRIES)).toEqual(
+  expect(unfinishedBusiness({ ...meeting, items }, { votes: [{ itemId: accounts.id, phase }] }, NO_ENTRIES)).toEqual(
     wanted.map((what) => `Item 2: Approve the accounts – ${what}`),
   );
 });
@@ -58,7 +58,7 @@ it.each([
 it("lists the amendments and the entries at the desk that wait", () => {
   const desk = { proxies: [{ confirmed: true }, { confirmed: false }], corrections: [{}] };
 
-  expect(missingIn(meeting, null, desk)).toEqual(
+  expect(unfinishedBusiness(meeting, null, desk)).toEqual(
     expect.arrayContaining([
       "Item 3: Set the fee – amendments that wait for a decision: 1",
       "Entries at the desk that wait for a second officer: 2",

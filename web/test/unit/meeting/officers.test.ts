@@ -1,9 +1,9 @@
 // Tests the logic of the desk, the chair's console and the tellers' sheets.
 import { describe, expect, it } from "vitest";
-import { nextExcluded, nextItem, votesToOpen } from "../../../src/pages/meeting/chair/order";
+import { defaultExclusions, nextItem, votesToOpen } from "../../../src/pages/meeting/chair/order";
 import { subjectOf } from "../../../src/pages/meeting/core/subject/subjects";
-import { confirmableBy, newerDesk, standingsOf } from "../../../src/pages/meeting/desk/standings";
-import { searchIn, withDistinctNames } from "../../../src/pages/meeting/register/people-search";
+import { attendanceLookup, confirmableBy, newerDesk } from "../../../src/pages/meeting/desk/attendance-status";
+import { createPeopleSearch, withDistinctNames } from "../../../src/pages/meeting/register/people-search";
 import { paperVoteOf } from "../../../src/pages/meeting/sheet/paper-vote";
 import {
   sheetRequest,
@@ -23,7 +23,7 @@ describe("the desk", () => {
     "أحمد علي",
     ...Array.from({ length: 5000 }, (_, i) => `Member ${i}`),
   ];
-  const search = searchIn(names.map((name) => ({ id: name, name })));
+  const search = createPeopleSearch(names.map((name) => ({ id: name, name })));
 
   it.each([
     ["anna", ["Anna Müller", "Johanna Groß"]],
@@ -57,15 +57,15 @@ describe("the desk", () => {
   };
 
   it("counts no proxy that waits, or whose holder is absent", () => {
-    const standingOf = standingsOf(desk);
+    const statusOf = attendanceLookup(desk);
 
-    expect(["ada", "gus", "hana", "ivo"].map((id) => standingOf(id).where)).toEqual([
+    expect(["ada", "gus", "hana", "ivo"].map((id) => statusOf(id).presence)).toEqual([
       "present",
       "represented",
       "absent",
       "absent",
     ]);
-    expect(standingOf("ada").holds).toEqual(["gus"]);
+    expect(statusOf("ada").holds).toEqual(["gus"]);
   });
 
   it("offers a proxy only to a second officer", () => {
@@ -132,7 +132,10 @@ describe("the chair", () => {
     const amendments = [{ votes: [{ openedAt: "2027-01-01T19:00:00Z", excluded: ["ben"] }] }];
     const votes = [{ openedAt: "2027-01-01T19:10:00Z", excluded: ["ada"] }];
 
-    expect([nextExcluded({ amendments, votes: [] }), nextExcluded({ amendments, votes })]).toEqual([["ben"], ["ada"]]);
+    expect([defaultExclusions({ amendments, votes: [] }), defaultExclusions({ amendments, votes })]).toEqual([
+      ["ben"],
+      ["ada"],
+    ]);
   });
 
   it.each([
@@ -141,7 +144,7 @@ describe("the chair", () => {
     [[{ outcome: "CANCELED", excluded: ["ada"] }], ["ada"]],
     [[{ outcome: "DEFEATED", excluded: [] }], []],
   ])("after the votes %j, excludes %j of a notice that bars cem", (votes, expected) => {
-    expect(nextExcluded({ amendments: [], votes, excluded: ["cem"] })).toEqual(expected);
+    expect(defaultExclusions({ amendments: [], votes, excluded: ["cem"] })).toEqual(expected);
   });
 });
 

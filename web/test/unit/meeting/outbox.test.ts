@@ -1,6 +1,6 @@
 // Tests that a ballot in a meeting counts once, or that its voter learns why it did not.
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { Outbox } from "../../../src/pages/meeting/ballot/outbox";
+import { BallotOutbox } from "../../../src/pages/meeting/ballot/outbox";
 import { slotOf } from "../../../src/pages/meeting/ballot/slots";
 import { newPendingBallot } from "../../../src/pages/proposal/vote/cast/send-ballot";
 
@@ -12,7 +12,7 @@ const state = () => outbox.ballots.value.fee;
 
 function openPage(id = "ada") {
   outbox?.stop();
-  outbox = new Outbox({ id, hasOnlyLink: true });
+  outbox = new BallotOutbox({ id, hasOnlyLink: true });
 }
 
 async function answer(_, { method, headers, body, signal }) {

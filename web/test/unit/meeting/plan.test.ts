@@ -1,12 +1,12 @@
 // Tests the form of a meeting, and the rules that meetings bring to sentences and to the form of a single vote.
 import { beforeAll, describe, expect, it } from "vitest";
 import { loadMessages } from "../../../src/i18n/messages";
-import { NO_AGENDA, withLines } from "../../../src/pages/meeting/agenda/agenda-values";
+import { NO_AGENDA, withAgendaText } from "../../../src/pages/meeting/agenda/agenda-values";
 import { kindOf, withItemKind } from "../../../src/pages/meeting/agenda/item-kinds";
 import { itemRequest, itemValuesOf, newItem, validateItem } from "../../../src/pages/meeting/agenda/item-values";
 import { allowsPaper, emptyPlan, planRequest, restoredPlan } from "../../../src/pages/meeting/plan/form/plan-values";
 import { validatePlan } from "../../../src/pages/meeting/plan/form/validate-plan";
-import { planField } from "../../../src/pages/meeting/plan/plan-errors";
+import { planFormField } from "../../../src/pages/meeting/plan/plan-errors";
 import { daysOfNotice, promisesLateProxies } from "../../../src/pages/meeting/plan/plan-facts";
 import { copyValues } from "../../../src/pages/write/draft/copy-values";
 import { effectiveRules, rulesForSystem, withChair, withSecrecy } from "../../../src/pages/write/draft-rules";
@@ -98,7 +98,7 @@ describe("an item", () => {
 describe("a meeting", () => {
   const plan = (lines: string, changed = {}) => {
     const empty = emptyPlan("ada", facts);
-    return { ...empty, startsAt: "2027-07-01T19:00", agenda: withLines(NO_AGENDA, lines, facts), ...changed };
+    return { ...empty, startsAt: "2027-07-01T19:00", agenda: withAgendaText(NO_AGENDA, lines, facts), ...changed };
   };
 
   it("warns of a limit for proxies if a postal vote leaves no time to give them", () => {
@@ -140,7 +140,9 @@ describe("a meeting", () => {
     const kept = { startsAt: "2027-07-01T19:00", agenda: { lines: "Board", items: [item], removed: [] } };
     const { agenda, ...details } = restoredPlan(emptyPlan("ada", facts), kept, facts);
 
-    expect(planRequest({ ...details, agenda: withLines(agenda, "Fee\nBoard", facts) }, facts).items[1]).toMatchObject({
+    expect(
+      planRequest({ ...details, agenda: withAgendaText(agenda, "Fee\nBoard", facts) }, facts).items[1],
+    ).toMatchObject({
       body: "Two years",
       choices: ["X", "Y"],
     });
@@ -160,7 +162,7 @@ describe("a meeting", () => {
 
   it("shows the server's errors at fields that exist", () => {
     expect(
-      ["items[3].title", "items[3].rules.method.seats", "items[3].choices[1]", "tellerIds[2]"].map(planField),
+      ["items[3].title", "items[3].rules.method.seats", "items[3].choices[1]", "tellerIds[2]"].map(planFormField),
     ).toEqual(["items[3].kind", "items[3].kind", "items[3].choices[1]", "officers.tellerIds"]);
   });
 

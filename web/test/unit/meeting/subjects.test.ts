@@ -1,20 +1,20 @@
 // Tests how items are numbered, which of their votes count, and the order of the officers' pages.
 import { describe, expect, it } from "vitest";
+import { officerTabGroups } from "../../../src/pages/meeting/core/officer-tab-groups";
 import {
-  countsForNothing,
-  numberOf,
+  decidingVoteOn,
+  isVoidVote,
+  itemNumberOf,
   proposalOf,
   repeatOf,
-  standingVoteOn,
   subjectOf,
   winnersOf,
 } from "../../../src/pages/meeting/core/subject/subjects";
-import { workOrder } from "../../../src/pages/meeting/core/work-order";
 
 it("numbers an item as its notice does, or else by its position", () => {
   const items = [null, "2a", null].map((number, i) => ({ id: `${i}`, number, amendments: [{ id: `change ${i}` }] }));
 
-  expect(items.map((item) => numberOf({ items }, item))).toEqual(["1", "2a", "3"]);
+  expect(items.map((item) => itemNumberOf({ items }, item))).toEqual(["1", "2a", "3"]);
   expect(subjectOf({ items }, "change 1")).toMatchObject({ number: "2a", position: 2 });
 });
 
@@ -25,16 +25,16 @@ it.each([
   [{ outcome: "DEFEATED", noBallots: false }, false],
   [{ outcome: null, phase: "PAPER" }, false],
 ])("knows whether %o counts for nothing", (vote, expected) => {
-  expect(countsForNothing(vote)).toBe(expected);
+  expect(isVoidVote(vote)).toBe(expected);
 });
 
 it("keeps a result whose repeat was canceled", () => {
   const [decided, canceled, open] = ["CLOSED", "CANCELED", "ACTIVE"].map((phase) => ({ itemId: "fee", phase }));
   const onAmendment = { ...decided, amendmentId: "50" };
 
-  expect(standingVoteOn("fee", { votes: [decided, canceled] })).toBe(decided);
-  expect(standingVoteOn("fee", { votes: [decided, open] })).toBe(open);
-  expect(standingVoteOn("fee", { votes: [onAmendment, canceled] })).toBe(canceled);
+  expect(decidingVoteOn("fee", { votes: [decided, canceled] })).toBe(decided);
+  expect(decidingVoteOn("fee", { votes: [decided, open] })).toBe(open);
+  expect(decidingVoteOn("fee", { votes: [onAmendment, canceled] })).toBe(canceled);
 });
 
 it.each([
@@ -72,7 +72,7 @@ it("gives a vote by heads no unit, and its item's withdrawals", () => {
 
 describe("the officers' tabs", () => {
   const stagesOf = (state, offices, floor = null) =>
-    workOrder({ meeting: { state, details: { form: "HALL", paper: true } }, floor, offices }, "member").map(
+    officerTabGroups({ meeting: { state, details: { form: "HALL", paper: true } }, floor, offices }, "member").map(
       ({ name, tabs }) => `${name}: ${tabs.map(({ page, waiting }) => page + (waiting || "")).join(" ")}`,
     );
   const chair = { isChair: true, isOfficer: true };

@@ -4,7 +4,7 @@ import { deviceNameOf } from "../../../src/account/device-name";
 import { byContinent, cityOf } from "../../../src/components/form/time-zone-options";
 import { setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
-import { linkOf } from "../../../src/pages/account/notifications/link";
+import { notificationPath } from "../../../src/pages/account/notifications/link";
 import { type Preferences, preferenceOf, withPreference } from "../../../src/pages/account/notifications/preferences";
 import { handleFromName, isValidHandle } from "../../../src/pages/auth/register/handle";
 
@@ -76,7 +76,8 @@ describe("preferences", () => {
 
 it("leads from a notification to what it is about", () => {
   const nothing = { proposalId: null, commentId: null, spaceId: null, variant: null };
-  const news = (more: object) => linkOf({ kind: "RESULT", ...nothing, ...more } as Parameters<typeof linkOf>[0]);
+  const news = (more: object) =>
+    notificationPath({ kind: "RESULT", ...nothing, ...more } as Parameters<typeof notificationPath>[0]);
 
   expect(news({ proposalId: "1" })).toBe("/p/1");
   expect(news({ proposalId: "1", commentId: "2" })).toBe("/p/1#comment-2");

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
-import { reasonOf } from "../../../src/pages/account/notifications/reason";
+import { translatedReason } from "../../../src/pages/account/notifications/reason";
 import { read } from "../manual/pages";
 
 it.each(["nodes", "holders"])("translates the cause %s, but never a moderator's words", async (cause) => {
@@ -15,6 +15,6 @@ it.each(["nodes", "holders"])("translates the cause %s, but never a moderator's 
   setLanguage("de");
   await loadMessages(["notifications"], "de");
 
-  expect(reasonOf({ kind: "RESULT", reason })).toBe(german);
-  expect(reasonOf({ kind: "MODERATION", reason })).toBe(reason);
+  expect(translatedReason({ kind: "RESULT", reason })).toBe(german);
+  expect(translatedReason({ kind: "MODERATION", reason })).toBe(reason);
 });

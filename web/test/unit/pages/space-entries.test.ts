@@ -1,6 +1,6 @@
 // The order of a space's votes and meetings.
 import { expect, it } from "vitest";
-import { byDate } from "../../../src/pages/meeting/plan/meeting-order";
+import { sortMeetingsByDate } from "../../../src/pages/meeting/plan/meeting-order";
 import { entriesOf } from "../../../src/pages/space/kind/entry-kinds";
 
 const NOW = Date.UTC(2027, 2, 10);
@@ -68,5 +68,5 @@ it("lists a vote once if it has closed between two pages", () => {
 it("puts the next meeting first on the tab of meetings", () => {
   const meetings = [meeting("d", -30), meeting("b", 40), meeting("c", -3), meeting("a", 2)];
 
-  expect(byDate(meetings, NOW).map(({ id }) => id)).toEqual(["a", "b", "c", "d"]);
+  expect(sortMeetingsByDate(meetings, NOW).map(({ id }) => id)).toEqual(["a", "b", "c", "d"]);
 });

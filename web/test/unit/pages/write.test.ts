@@ -6,11 +6,11 @@ import { applyFormat } from "../../../src/components/text/markdown-formatting";
 import { loadMessages } from "../../../src/i18n/messages";
 import { copyValues } from "../../../src/pages/write/draft/copy-values";
 import {
-  contentOf,
+  draftContentOf,
+  draftValuesOf,
   emptyValues,
   parseLabels,
   validateDraft,
-  valuesOf,
   withKind,
 } from "../../../src/pages/write/draft/draft-values";
 import { isPatchApplied, mergePatch } from "../../../src/pages/write/draft/merge-patch";
@@ -19,7 +19,7 @@ import { proposeRules } from "../../../src/pages/write/publish/electorate-rules"
 import { publishBlocker } from "../../../src/pages/write/publish/publish-blockers";
 import { endAfter, readDuration, saveDuration } from "../../../src/pages/write/time/duration";
 import { fromZonedInput, toZonedInput } from "../../../src/pages/write/time/time-zone";
-import { timesOf, validateTimes, windowOf } from "../../../src/pages/write/time/times";
+import { timesOf, validateTimes, votingPeriodOf } from "../../../src/pages/write/time/times";
 import { parseAmount } from "../../../src/pages/write/vote/parse-amount";
 import { TOKEN_RULE as token } from "../../vote-fixtures.mjs";
 
@@ -52,7 +52,7 @@ describe("the end of a vote", () => {
   });
 
   it("moves with the publishing, unless its author chose a date", () => {
-    const endOf = (one) => windowOf(timesOf(one, readDuration(one), "UTC"), "UTC", now).endsAt;
+    const endOf = (one) => votingPeriodOf(timesOf(one, readDuration(one), "UTC"), "UTC", now).endsAt;
     saveDuration("1", 3 * 86_400, draft.endsAt);
     expect(endOf(draft)).toBe("2026-12-27T13:00:00Z");
     const setElsewhere = "2027-01-20T18:00:00Z";
@@ -158,7 +158,7 @@ it.each([
 
 describe("an election", () => {
   const election = (more) => ({ ...withKind(emptyValues({}), "election", {}), ...more });
-  const proposalOf = (values) => ({ id: "2", actions: [], timelock: null, ...contentOf(values, {}) });
+  const proposalOf = (values) => ({ id: "2", actions: [], timelock: null, ...draftContentOf(values, {}) });
 
   it.each([
     ["1", ["Ada", ""], ["Ada", "No"]],
@@ -173,7 +173,7 @@ describe("an election", () => {
       choices: offered,
       rules: { method: { seats, secondRound: true }, approval: { comparison: "GT", numerator: "1", denominator: "2" } },
     });
-    expect(proposalOf(valuesOf(draft, {}))).toEqual(draft);
+    expect(proposalOf(draftValuesOf(draft, {}))).toEqual(draft);
   });
 
   it("is copied without those who withdrew, and with weights in today's decimals", () => {
@@ -184,7 +184,7 @@ describe("an election", () => {
       withdrawn: [1],
     };
 
-    expect(contentOf(copyValues(source, {}, { weightDecimals: 2 }, false), {})).toMatchObject({
+    expect(draftContentOf(copyValues(source, {}, { weightDecimals: 2 }, false), {})).toMatchObject({
       choices: ["Ben", "No"],
       body: "## Ben\n\nI sail.",
       rules: { quorum: { amount: "2500" } },
@@ -205,9 +205,9 @@ describe("in a token space", () => {
 
   it("a copy leaves token and delegation to the space", () => {
     const rules = { token, delegation: { depth: "0" }, changeOfVote: "NONE" };
-    const source = { id: "2", actions: [], timelock: null, ...contentOf(emptyValues({}), {}), choices: [], rules };
+    const source = { id: "2", actions: [], timelock: null, ...draftContentOf(emptyValues({}), {}), choices: [], rules };
 
-    expect(contentOf(copyValues(source, {}, {}, false), {}).rules).toEqual({ changeOfVote: "NONE" });
+    expect(draftContentOf(copyValues(source, {}, {}, false), {}).rules).toEqual({ changeOfVote: "NONE" });
   });
 
   it("the weight of a membership does not keep a holder from publishing", () => {

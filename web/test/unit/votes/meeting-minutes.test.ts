@@ -7,7 +7,7 @@ import { LANGUAGES, setLanguage } from "../../../src/i18n/language";
 import { loadMessages } from "../../../src/i18n/messages";
 import { SAMPLE_VOTES } from "../../../src/pages/gallery/sample-votes";
 import { proposedDeclaration } from "../../../src/pages/meeting/minutes/declaration";
-import { changesOf } from "../../../src/pages/meeting/minutes/document/changes";
+import { describeChanges } from "../../../src/pages/meeting/minutes/document/changes";
 import { meetingDocuments } from "../../../src/pages/meeting/minutes/document/meeting-document";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
 import { MEETING_ARCHIVE, readCase } from "../verify/stand-in";
@@ -140,7 +140,7 @@ it.each([
   ["Pay 5 or 6 euros", "Pay 7 or 8 euros", ["In place of “Pay 5 or 6 euros”: “Pay 7 or 8 euros”"]],
   ["Pay", "**Pay**", ["It changes only the layout, the order or the attached files."]],
 ])("words the change of %j into %j", (before, after, words) => {
-  expect(changesOf(wording(before), wording(after), context)).toEqual(words);
+  expect(describeChanges(wording(before), wording(after), context)).toEqual(words);
 });
 
 it("names the documents of an item once, and its majority in words", () => {

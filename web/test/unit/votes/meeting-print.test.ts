@@ -6,8 +6,8 @@ import { loadMessages } from "../../../src/i18n/messages";
 import { Letter } from "../../../src/pages/meeting/print/letter";
 import { listRows } from "../../../src/pages/meeting/print/list-rows";
 import { PaperBallots } from "../../../src/pages/meeting/print/paper-ballots";
-import { needsLetter, reasonsOf } from "../../../src/pages/meeting/print/recipients";
-import { lastNameFirst, searchIn } from "../../../src/pages/meeting/register/people-search";
+import { needsLetter, unreachedReasonsOf } from "../../../src/pages/meeting/print/recipients";
+import { createPeopleSearch, lastNameFirst } from "../../../src/pages/meeting/register/people-search";
 import { readQr } from "../qr-reader";
 
 vi.mock("../../../src/components/text/markdown", () => ({ default: ({ children }) => children }));
@@ -115,7 +115,9 @@ it("sorts by last name, and finds a member by number", () => {
   const names = ["Anna von Berg", "Berg, Anna", "Zoe Adler (Treasurer)", "Finn"];
 
   expect(names.map(lastNameFirst)).toEqual(["Berg, Anna von", "Berg, Anna", "Adler, Zoe", "Finn"]);
-  expect(searchIn([person("Ada"), person("Ben", "1", { number: "0042" })])("42")).toMatchObject([{ name: "Ben" }]);
+  expect(createPeopleSearch([person("Ada"), person("Ben", "1", { number: "0042" })])("42")).toMatchObject([
+    { name: "Ben" },
+  ]);
 });
 
 it("leads an ordinary account to the meeting, where it signs in", () => {
@@ -150,7 +152,7 @@ it("chooses those whom no mail has reached, and a second time only after a corre
   ];
   const chosen = (delivery, withWaiting, steps = []) =>
     people
-      .filter((one) => needsLetter(one, reasonsOf(people, delivery).get(one.id), withWaiting, steps))
+      .filter((one) => needsLetter(one, unreachedReasonsOf(people, delivery).get(one.id), withWaiting, steps))
       .map(({ id }) => id);
 
   expect(chosen(null, false)).toEqual(["Finn"]);

@@ -5,14 +5,14 @@ import { decidedBy } from "../../../src/count/decided-by";
 import { withDefaultRules } from "../../../src/count/defaults";
 import { meetingDocuments } from "../../../src/pages/meeting/minutes/document/meeting-document";
 import { diffTexts, textBlocks } from "../../../src/pages/minutes/text-blocks";
-import { trust } from "../../../src/pages/minutes/trust";
+import { trustSection } from "../../../src/pages/minutes/trust";
 
 export const HASH = "3f".repeat(32);
 export const at = (clock) => `2027-03-04T${clock}:00Z`;
 export const context = {
   textBlocks,
   diffTexts,
-  trust,
+  trust: trustSection,
   spaceName: "Harbour",
   zone: "UTC",
   origin: "https://vote.example",

@@ -10,14 +10,14 @@ import { SAMPLE_VOTES } from "../../../src/pages/gallery/sample-votes";
 import { minutesDocument } from "../../../src/pages/minutes/minutes-document";
 import { participantsOf } from "../../../src/pages/minutes/participants";
 import { textBlocks } from "../../../src/pages/minutes/text-blocks";
-import { trust } from "../../../src/pages/minutes/trust";
+import { trustSection } from "../../../src/pages/minutes/trust";
 
 const PHOTO = `${"a".repeat(32)}-300x400-a3b18c`;
 const HASH = "3f".repeat(32);
 const [startsAt, endsAt] = ["2026-03-01T09:00:00Z", "2026-03-08T17:00:00Z"];
 const context = {
   textBlocks,
-  trust,
+  trust: trustSection,
   spaceName: "Harbour",
   zone: "Europe/Berlin",
   origin: "https://vote.example",

@@ -7,14 +7,14 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/me.en.json")>("me");
 
-const PARTS = { votes: "/me", delegations: "/me/delegations", written: "/me/written" } as const;
+const TAB_PATHS = { votes: "/me", delegations: "/me/delegations", written: "/me/written" } as const;
 
-type Part = keyof typeof PARTS;
+type Part = keyof typeof TAB_PATHS;
 
 /** The layout of the user's activity pages, with tabs for votes, delegations and proposals. */
 export function ActivityLayout({ part, children }: { part: Part; children(user: Account): ComponentChildren }) {
-  const tabs = (Object.keys(PARTS) as Part[]).map((one) => ({
-    href: PARTS[one],
+  const tabs = (Object.keys(TAB_PATHS) as Part[]).map((one) => ({
+    href: TAB_PATHS[one],
     label: text(one),
     isCurrent: one === part,
   }));

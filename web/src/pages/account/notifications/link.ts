@@ -1,7 +1,6 @@
 import type { Schemas } from "../../../api/types";
 
-/** The page that a notification links to. */
-export function linkOf(notification: Schemas["Notification"]): string {
+export function notificationPath(notification: Schemas["Notification"]): string {
   const { kind, proposalId, commentId, spaceId } = notification;
   if (kind === "INVITED") {
     return "/spaces";

@@ -5,8 +5,8 @@ import { PersonName } from "../../../connected/person";
 import { intlFormatter } from "../../../i18n/intl-cache";
 import { messages } from "../../../i18n/messages";
 import { formatAmount } from "../../../i18n/weights";
-import { linkOf } from "./link";
-import { reasonOf } from "./reason";
+import { notificationPath } from "./link";
+import { translatedReason } from "./reason";
 
 const text = messages<typeof import("../../../i18n/notifications.en.json")>("notifications");
 
@@ -41,13 +41,13 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
       <Icon name={ICONS[kind]} />
       <div>
         <h3>
-          <a href={linkOf(of)} onClick={onOpen}>
-            <Sentence of={of} isOver={isOver} />
+          <a href={notificationPath(of)} onClick={onOpen}>
+            <NotificationSentence of={of} isOver={isOver} />
           </a>
         </h3>
         {reason && !isCandidateWithdrawal && (
           <p class="quiet" dir="auto">
-            {reasonOf(of)}
+            {translatedReason(of)}
           </p>
         )}
         <div class="facts">
@@ -65,7 +65,7 @@ export function NotificationCard({ of, onOpen }: { of: Notification; onOpen(): v
   );
 }
 
-function Sentence({ of, isOver }: { of: Notification; isOver: boolean }) {
+function NotificationSentence({ of, isOver }: { of: Notification; isOver: boolean }) {
   const { kind, variant, actorId, spaceName, proposalTitle, change } = of;
   return (
     <>

@@ -40,7 +40,7 @@ function PreferencesEditor({ read, tag, reload }: { read: Preferences; tag: stri
   return (
     <>
       <div class="scope-choice">
-        <SpaceChoice chosen={spaceId} onChoose={setSpaceId} />
+        <SpaceSelect chosen={spaceId} onChoose={setSpaceId} />
         <p role="status" class="quiet small">
           {state !== "idle" && text(state)}
         </p>
@@ -48,7 +48,7 @@ function PreferencesEditor({ read, tag, reload }: { read: Preferences; tag: stri
       <PreferenceTable preferences={preferences} spaceId={spaceId} onChange={change} />
       {spaceId === null && (
         <Section title={text("summary")}>
-          <SummaryHour
+          <SummaryHourSelect
             hour={preferences.summaryHour}
             onChoose={(summaryHour) => change({ ...preferences, summaryHour })}
           />
@@ -58,7 +58,7 @@ function PreferencesEditor({ read, tag, reload }: { read: Preferences; tag: stri
   );
 }
 
-function SpaceChoice({ chosen, onChoose }: { chosen: string | null; onChoose(id: string | null): void }) {
+function SpaceSelect({ chosen, onChoose }: { chosen: string | null; onChoose(id: string | null): void }) {
   const spaces = useList("/api/v1/users/me/spaces");
   if (!spaces.data?.length) {
     return null;
@@ -77,7 +77,7 @@ function SpaceChoice({ chosen, onChoose }: { chosen: string | null; onChoose(id:
   );
 }
 
-function SummaryHour({ hour, onChoose }: { hour: number; onChoose(hour: number): void }) {
+function SummaryHourSelect({ hour, onChoose }: { hour: number; onChoose(hour: number): void }) {
   const clock = intlFormatter("DateTimeFormat", { hour: "numeric", minute: "2-digit", timeZone: "UTC" });
   return (
     <Select

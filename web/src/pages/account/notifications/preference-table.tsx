@@ -38,7 +38,7 @@ export function PreferenceTable({ preferences, spaceId, onChange }: Props) {
           </thead>
           <tbody>
             {kinds.map((kind) => (
-              <Row key={kind} kind={kind} preferences={preferences} spaceId={spaceId} onChange={onChange} />
+              <PreferenceRow key={kind} kind={kind} preferences={preferences} spaceId={spaceId} onChange={onChange} />
             ))}
           </tbody>
         </table>
@@ -47,7 +47,7 @@ export function PreferenceTable({ preferences, spaceId, onChange }: Props) {
   );
 }
 
-function Row({ kind, preferences, spaceId, onChange }: Props & { kind: NotificationKind }) {
+function PreferenceRow({ kind, preferences, spaceId, onChange }: Props & { kind: NotificationKind }) {
   const { app, mail, isOwn } = preferenceOf(preferences, kind, spaceId);
   const choose = (chosen: { app?: Timing; mail?: Timing } | null) =>
     onChange(withPreference(preferences, kind, spaceId, chosen && { app, mail, ...chosen }));

@@ -10,9 +10,9 @@ import { toast } from "../../../components/overlay/toast";
 import { Section } from "../../../components/page/page";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
+import { ApiTokensSection } from "./api-tokens-section";
 import { LastUsed } from "./last-used";
 import { AccountSettingsLayout } from "./layout";
-import { ProgramTokens } from "./program-tokens";
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
@@ -22,15 +22,15 @@ export default function DevicesPage() {
     <AccountSettingsLayout part="devices">
       {(user) => (
         <>
-          <Sessions />
-          {!user.wallet && <ProgramTokens />}
+          <SessionsSection />
+          {!user.wallet && <ApiTokensSection />}
         </>
       )}
     </AccountSettingsLayout>
   );
 }
 
-function Sessions() {
+function SessionsSection() {
   const sessions = useList("/api/v1/auth/sessions");
   const endOthers = async () => {
     const ask = { title: text("sessions.end"), body: text("sessions.end.body"), action: text("sessions.end.do") };
@@ -50,13 +50,13 @@ function Sessions() {
       }
     >
       <PagedList of={sessions} empty={null}>
-        {(session) => <Session session={session} onEnd={sessions.reload} />}
+        {(session) => <SessionCard session={session} onEnd={sessions.reload} />}
       </PagedList>
     </Section>
   );
 }
 
-function Session({ session, onEnd }: { session: Schemas["Session"]; onEnd(): void }) {
+function SessionCard({ session, onEnd }: { session: Schemas["Session"]; onEnd(): void }) {
   const { id, current, userAgent, address, lastUsedAt } = session;
   const device = deviceNameOf(userAgent);
   const end = () => api.delete("/api/v1/auth/sessions/{id}", { path: { id } }).then(onEnd);

@@ -55,16 +55,16 @@ export function EmailSection() {
                   action={text("address.send")}
                   onSubmit={change}
                 >
-                  <NewAddress />
+                  <NewEmailFields />
                 </FormButton>
               </>
             }
           >
             <div role="status">
               {email.endsWith(NO_ADDRESS_SUFFIX) ? (
-                <NoAddress />
+                <NoEmailHint />
               ) : (
-                <CurrentAddress email={email} isConfirmed={emailVerifiedAt !== null} />
+                <CurrentEmail email={email} isConfirmed={emailVerifiedAt !== null} />
               )}
               {pendingEmail !== null && pendingEmail !== email && (
                 <p>{text.with("address.wanted", { address: <bdi>{pendingEmail}</bdi> })}</p>
@@ -77,7 +77,7 @@ export function EmailSection() {
   );
 }
 
-function CurrentAddress({ email, isConfirmed }: { email: string; isConfirmed: boolean }) {
+function CurrentEmail({ email, isConfirmed }: { email: string; isConfirmed: boolean }) {
   return (
     <>
       <p class="row">
@@ -89,7 +89,7 @@ function CurrentAddress({ email, isConfirmed }: { email: string; isConfirmed: bo
   );
 }
 
-function NoAddress() {
+function NoEmailHint() {
   return (
     <>
       <p>{text("address.none")}</p>
@@ -98,7 +98,7 @@ function NoAddress() {
   );
 }
 
-function NewAddress() {
+function NewEmailFields() {
   return (
     <>
       <EmailField

@@ -7,7 +7,7 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/settings.en.json")>("settings");
 
-const PARTS = {
+const TAB_PATHS = {
   profile: "/me/settings",
   "sign-in": "/me/settings/sign-in",
   devices: "/me/settings/devices",
@@ -15,12 +15,12 @@ const PARTS = {
   data: "/me/settings/data",
 } as const;
 
-type Part = keyof typeof PARTS;
+type Part = keyof typeof TAB_PATHS;
 
 /** The layout of the account's settings pages, with their tabs. */
 export function AccountSettingsLayout({ part, children }: { part: Part; children(user: Account): ComponentChildren }) {
-  const tabs = (Object.keys(PARTS) as Part[]).map((one) => ({
-    href: PARTS[one],
+  const tabs = (Object.keys(TAB_PATHS) as Part[]).map((one) => ({
+    href: TAB_PATHS[one],
     label: text(one),
     isCurrent: one === part,
   }));

@@ -16,7 +16,7 @@ export default function PersonalDataPage() {
     <AccountSettingsLayout part="data">
       {(user) => (
         <>
-          <Download user={user} />
+          <DownloadSection user={user} />
           <CloseAccountSection user={user} />
         </>
       )}
@@ -24,7 +24,7 @@ export default function PersonalDataPage() {
   );
 }
 
-function Download({ user }: { user: Account }) {
+function DownloadSection({ user }: { user: Account }) {
   const load = async () => {
     const file = await api.file("/api/v1/users/me/data");
     saveFile(file.name ? file : new File([file], `${user.handle}.zip`, { type: "application/zip" }));

@@ -32,10 +32,8 @@ interface Props {
 export function SecondFactorSection({ user, factors }: Props) {
   const [secret, setSecret] = useState<Schemas["NewAuthenticatorApp"] | null>(null);
   const [codes, setCodes] = useState<readonly string[]>([]);
-  const startAuthenticatorSetup = () =>
-    withRecentSignIn(async () => (await api.post("/api/v1/auth/second-factors/authenticator-app")).data).then(
-      setSecret,
-    );
+  const requestSecret = async () => (await api.post("/api/v1/auth/second-factors/authenticator-app")).data;
+  const startAuthenticatorSetup = () => withRecentSignIn(requestSecret).then(setSecret);
   const remove = async () => {
     const ask = { title: text("app.remove"), body: text("app.remove.body"), action: text("remove"), isDangerous: true };
     if (await confirm(ask)) {

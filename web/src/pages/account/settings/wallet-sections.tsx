@@ -35,12 +35,12 @@ export default function WalletSections({ wallet }: Props) {
         </p>
         <p class="quiet">{text("wallet.hint")}</p>
       </Section>
-      <NotificationAddress wallet={wallet} />
+      <NotificationEmailSection wallet={wallet} />
     </>
   );
 }
 
-function NotificationAddress({ wallet }: Props) {
+function NotificationEmailSection({ wallet }: Props) {
   const me = useGet("/api/v1/users/me");
   const [pendingEmail, setPendingEmail] = useState<string | null>(null);
   useOnPageReturn(me.reload);

@@ -65,7 +65,6 @@ function JoinButton({ space, token, name }: { space: Schemas["OfferedSpace"]; to
   );
 }
 
-/** Joins a space with the token of an open invitation link. */
 export async function joinByToken(token: string): Promise<void> {
   await api.post("/api/v1/invitation-links/{token}", { path: { token } });
 }

@@ -12,15 +12,15 @@ import { handleFromName, isValidHandle } from "./handle";
 
 const text = messages<typeof import("../../../i18n/register.en.json")>("register");
 
-export interface Registered {
+export interface RegistrationResult {
   /** The e-mail address to which the confirmation link was sent. */
   address: string;
   /** Whether another account also has this address, so that the new account gets it only after confirming. */
-  isClaimed: boolean;
+  isEmailContested: boolean;
 }
 
 /** Runs the registration `work`, so that the parent page knows when it starts and what it returns. */
-export type RunRegistration = (work: () => Promise<Registered>) => Promise<void>;
+export type RunRegistration = (work: () => Promise<RegistrationResult>) => Promise<void>;
 
 export function RegisterForm({ create }: { create: RunRegistration }) {
   const idempotencyKey = useIdempotencyKey();
@@ -35,7 +35,7 @@ export function RegisterForm({ create }: { create: RunRegistration }) {
     await api.post("/api/v1/auth/register", { body, key: idempotencyKey(body) });
     try {
       await signIn(body.email, password);
-      return { address: body.email, isClaimed: false };
+      return { address: body.email, isEmailContested: false };
     } catch (problem) {
       if (!(problem instanceof Problem) || problem.code !== "invalid-credentials") {
         throw problem;
@@ -43,7 +43,7 @@ export function RegisterForm({ create }: { create: RunRegistration }) {
     }
     // Another account has this e-mail address, unconfirmed. Until the user confirms it, sign in by handle.
     await signIn(body.handle, password);
-    return { address: body.email, isClaimed: true };
+    return { address: body.email, isEmailContested: true };
   };
   return (
     <div onInput={suggestHandle}>

@@ -11,7 +11,7 @@ import { navigate, type PageProps } from "../../../shell/router";
 import { useStore } from "../../../store";
 import { InvitationPage } from "./invitation-page";
 import { safeNextPage } from "./next-page";
-import { type Registered, RegisterForm } from "./register-form";
+import { RegisterForm, type RegistrationResult } from "./register-form";
 import { WelcomePage } from "./welcome-page";
 
 const text = messages<typeof import("../../../i18n/register.en.json")>("register");
@@ -30,11 +30,11 @@ export default function RegisterPage({ query }: PageProps) {
   // Signing in reloads the invitation; keep the last response meanwhile.
   const offer = useRef(invitation.data);
   offer.current = invitation.data ?? offer.current;
-  const [registered, setRegistered] = useState<Registered | null>(null);
+  const [registered, setRegistered] = useState<RegistrationResult | null>(null);
   const [isCreating, setCreating] = useState(false);
   // Keep the form until registration and sign-in have both finished.
   const user = isCreating ? null : signedIn;
-  const create = async (work: () => Promise<Registered>) => {
+  const create = async (work: () => Promise<RegistrationResult>) => {
     setCreating(true);
     try {
       setRegistered(await work());

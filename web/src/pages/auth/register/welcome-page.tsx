@@ -9,12 +9,12 @@ import { Page } from "../../../components/page/page";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { joinByToken } from "./invitation-page";
-import type { Registered } from "./register-form";
+import type { RegistrationResult } from "./register-form";
 
 const text = messages<typeof import("../../../i18n/register.en.json")>("register");
 
 interface Props {
-  registered: Registered;
+  registered: RegistrationResult;
   /** Null without an invitation. */
   offer: Schemas["OwnInvitation"] | null;
   token: string;
@@ -35,7 +35,7 @@ export function WelcomePage({ registered, offer, token, next }: Props) {
     <Page title={text("welcome")} lead={space && hasJoined && text("joined", { space: space.name })} narrow isNextStep>
       <div class="stack">
         {problem && <ErrorNotice problem={problem} />}
-        <Confirmation {...registered} />
+        <EmailConfirmationNotice {...registered} />
         <p class="row">
           {space && hasJoined ? (
             <a class="button primary" href={`/s/${space.slug}`}>
@@ -58,7 +58,7 @@ export function WelcomePage({ registered, offer, token, next }: Props) {
 }
 
 /** Asks to confirm the e-mail address. The link opens in another tab, so this reloads when the user returns. */
-function Confirmation({ address, isClaimed }: Registered) {
+function EmailConfirmationNotice({ address, isEmailContested }: RegistrationResult) {
   const { data, reload } = useGet("/api/v1/users/me");
   useOnPageReturn(reload);
   const isConfirmed = data !== null && data.emailVerifiedAt !== null;
@@ -71,7 +71,7 @@ function Confirmation({ address, isClaimed }: Registered) {
       ) : (
         <Notice icon="mail">
           <p>{text.with("confirm", { address: <bdi>{address}</bdi> })}</p>
-          {isClaimed && <p class="quiet small">{text("confirm.handle")}</p>}
+          {isEmailContested && <p class="quiet small">{text("confirm.handle")}</p>}
         </Notice>
       )}
     </div>

@@ -43,7 +43,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
             <li key={one.id}>
               <ChosenDelegate
                 of={one}
-                hasPart={chosen.length > 1 || one.percent < 100}
+                hasShareInput={chosen.length > 1 || one.percent < 100}
                 onChange={(percent) => onChange(chosen.map((other) => (other === one ? { ...one, percent } : other)))}
                 onRemove={() => onChange(removeDelegate(chosen, one.id))}
               />
@@ -69,7 +69,7 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
               <li key={id}>
                 <button type="button" class="button" onClick={() => add(id)}>
                   <Icon name="plus" />
-                  {name ? <span dir="auto">{name}</span> : <Name id={id} />}
+                  {name ? <span dir="auto">{name}</span> : <DelegateName id={id} />}
                 </button>
               </li>
             ))}
@@ -102,19 +102,18 @@ function useCandidates(
 
 interface ChosenProps {
   of: DelegateShare;
-  /** Whether to show the input for the share. */
-  hasPart: boolean;
+  hasShareInput: boolean;
   onChange(percent: number): void;
   onRemove(): void;
 }
 
-function ChosenDelegate({ of: { id, percent }, hasPart, onChange, onRemove }: ChosenProps) {
+function ChosenDelegate({ of: { id, percent }, hasShareInput, onChange, onRemove }: ChosenProps) {
   const person = usePerson(id);
   const name = person?.displayName ?? "";
   return (
     <div class="card row">
       <Person id={id} name={name} picture={person?.avatar} />
-      {hasPart && (
+      {hasShareInput && (
         <label class="part">
           <input
             type="number"
@@ -137,6 +136,6 @@ function ChosenDelegate({ of: { id, percent }, hasPart, onChange, onRemove }: Ch
   );
 }
 
-function Name({ id }: { id: string }) {
+function DelegateName({ id }: { id: string }) {
   return <span dir="auto">{usePerson(id)?.displayName ?? "\u00a0"}</span>;
 }

@@ -8,7 +8,7 @@ import { Page } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
 import { isSameScope, scopeFromQuery } from "../scope";
-import { MembersOnlyNotice, ToDelegates } from "../voting-power/delegation-help";
+import { MembersOnlyNotice, RedirectToDelegates } from "../voting-power/delegation-help";
 import { DelegationForm } from "./delegation-form";
 
 const text = messages<typeof import("../../../i18n/delegation.en.json")>("delegation");
@@ -30,7 +30,7 @@ function DelegationEditor({ slug, query }: { slug: string; query: URLSearchParam
   const given = useGet(member ? "/api/v1/spaces/{idOrSlug}/delegations" : null, { path: { idOrSlug: slug } });
   const scope = scopeFromQuery(query);
   if (space?.token) {
-    return <ToDelegates slug={slug} />;
+    return <RedirectToDelegates slug={slug} />;
   }
   return (
     <Page
@@ -51,7 +51,9 @@ function DelegationEditor({ slug, query }: { slug: string; query: URLSearchParam
             const currentDelegation = items.find((set) => isSameScope(set.scope, scope));
             const to = query.get("to");
             const people = to ? [{ id: to, percent: 100 }] : (currentDelegation?.delegates ?? []).map(toShare);
-            return <DelegationForm slug={slug} spaceId={spaceId} sets={items} scope={scope} people={people} />;
+            return (
+              <DelegationForm slug={slug} spaceId={spaceId} sets={items} scope={scope} initialDelegates={people} />
+            );
           }}
         </Await>
       )}

@@ -21,13 +21,12 @@ interface Props {
   /** The user's existing delegations. */
   sets: readonly Schemas["DelegationSet"][];
   scope: DelegationScope;
-  /** The delegates that are selected at first. */
-  people: readonly DelegateShare[];
+  initialDelegates: readonly DelegateShare[];
 }
 
-export function DelegationForm({ slug, spaceId, sets, scope: initialScope, people }: Props) {
+export function DelegationForm({ slug, spaceId, sets, scope: initialScope, initialDelegates }: Props) {
   const [scope, setScope] = useState(initialScope);
-  const [chosen, setChosen] = useState(people);
+  const [chosen, setChosen] = useState(initialDelegates);
   const replaces = !isSameScope(scope, initialScope) && sets.some((set) => isSameScope(set.scope, scope));
   const send = async ({ until = "", topic = "" }) => {
     const delegates = toValidShares(chosen);

@@ -41,10 +41,7 @@ export function ScopeFields({ spaceId, scope, onChange }: Props) {
         name="kind"
         label={text("what-for")}
         value={[scope.kind]}
-        options={kinds.map((kind) => ({
-          value: kind,
-          label: text(`kind.${kind}`),
-        }))}
+        options={kinds.map((kind) => ({ value: kind, label: text(`kind.${kind}`) }))}
       />
       {scope.kind === "TOPIC" && (
         <>

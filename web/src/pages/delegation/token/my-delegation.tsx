@@ -7,25 +7,25 @@ import { messages } from "../../../i18n/messages";
 import { shortAddress } from "../../../i18n/names";
 import type { Token } from "../../../wallet/token-calls";
 import { connect } from "../../../wallet/wallet";
-import type { Delegation } from "./use-delegation";
+import type { TokenDelegation } from "./use-delegation";
 
 const text = messages<typeof import("../../../i18n/token-delegates.en.json")>("token-delegates");
 
 interface Props {
   space: Schemas["Space"];
   token: Token;
-  delegation: Delegation;
+  delegation: TokenDelegation;
 }
 
 /** Shows the connected wallet's delegate and when a change takes effect, with a button to revoke. */
 export function MyDelegation({ space, token, delegation }: Props) {
-  const { holder, current: to, readAt, skipped, sent, refresh, delegate } = delegation;
+  const { walletAddress, currentDelegate: to, snapshotAt, unchangedCount, sent, refresh, delegate } = delegation;
   const status = useRef<HTMLDivElement>(null);
   // Move the focus to the status, because the pressed button may be far below it.
-  useEffect(() => void ((sent?.hash || skipped) && status.current?.focus()), [sent?.hash, skipped]);
+  useEffect(() => void ((sent?.hash || unchangedCount) && status.current?.focus()), [sent?.hash, unchangedCount]);
   return (
     <div class="card stack">
-      {!holder && <p>{text("intro")}</p>}
+      {!walletAddress && <p>{text("intro")}</p>}
       <div ref={status} role="status" tabIndex={-1}>
         {sent && sent.state !== "done" ? (
           <p class={sent.state === "failed" ? "error" : undefined}>
@@ -35,7 +35,7 @@ export function MyDelegation({ space, token, delegation }: Props) {
           to && (
             <p>
               <strong>
-                {to === holder
+                {to === walletAddress
                   ? text("own")
                   : text.with("given", {
                       name: (
@@ -45,11 +45,11 @@ export function MyDelegation({ space, token, delegation }: Props) {
                       ),
                     })}
               </strong>{" "}
-              {readAt && text("as-of", { time: formatTime(new Date(readAt)) })}
+              {snapshotAt && text("as-of", { time: formatTime(new Date(snapshotAt)) })}
             </p>
           )
         )}
-        {skipped > 0 && <p>{text("unchanged")}</p>}
+        {unchangedCount > 0 && <p>{text("unchanged")}</p>}
         <p>{text("effect", { lead: formatDuration(token.leadSeconds) })}</p>
       </div>
       <p class="quiet">{text("terms")}</p>
@@ -63,21 +63,21 @@ export function MyDelegation({ space, token, delegation }: Props) {
           ),
         })}
       </p>
-      {!holder && (
+      {!walletAddress && (
         <p class="row">
           <ActionButton kind="small" onPress={connect}>
             {text("connect")}
           </ActionButton>
         </p>
       )}
-      {holder && (to !== holder || readAt) && (
+      {walletAddress && (to !== walletAddress || snapshotAt) && (
         <p class="row">
-          {to && to !== holder && (
+          {to && to !== walletAddress && (
             <ActionButton kind="small" onPress={() => delegate()}>
               {text("take-back")}
             </ActionButton>
           )}
-          {(!to || readAt) && (
+          {(!to || snapshotAt) && (
             <ActionButton kind="small" onPress={refresh}>
               {text("refresh")}
             </ActionButton>

@@ -18,7 +18,7 @@ import { formatNumber } from "../../../i18n/numbers";
 import { formatWeight } from "../../../i18n/weights";
 import { canVote, type Token } from "../../../wallet/token-calls";
 import { MyDelegation } from "./my-delegation";
-import { useDelegation } from "./use-delegation";
+import { useTokenDelegation } from "./use-delegation";
 
 const text = messages<typeof import("../../../i18n/token-delegates.en.json")>("token-delegates");
 
@@ -30,7 +30,7 @@ interface Props {
 /** Lists an ERC-20 token's delegates. Token holders can delegate to any wallet address, without signing in. */
 export default function TokenDelegates({ space, token }: Props) {
   const ranking = useGet("/api/v1/spaces/{idOrSlug}/delegates", { path: { idOrSlug: space.id } });
-  const delegation = useDelegation(token, space.id);
+  const delegation = useTokenDelegation(token, space.id);
   if (token.delegation !== "TOKEN") {
     return <EmptyState icon="people" title={text("off")} />;
   }
@@ -65,7 +65,7 @@ export default function TokenDelegates({ space, token }: Props) {
                                 formatWeight(weight ?? received, { ...space, short: true }),
                               ]}
                               actions={
-                                address !== delegation.current &&
+                                address !== delegation.currentDelegate &&
                                 canVote(token, address) && (
                                   <ActionButton
                                     kind="small"

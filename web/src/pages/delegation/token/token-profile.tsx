@@ -10,7 +10,7 @@ import { messages } from "../../../i18n/messages";
 import { canVote, type Token } from "../../../wallet/token-calls";
 import { VotingRecord } from "../profile/voting-record";
 import { MyDelegation } from "./my-delegation";
-import { useDelegation } from "./use-delegation";
+import { useTokenDelegation } from "./use-delegation";
 
 const text = messages<typeof import("../../../i18n/token-delegates.en.json")>("token-delegates");
 
@@ -31,7 +31,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   const address = typed.toLowerCase();
   const id = holder.data?.userId ?? null;
   useEffect(() => onFound(id), [id, onFound]);
-  const delegation = useDelegation(token, space.id);
+  const delegation = useTokenDelegation(token, space.id);
   const canDelegate = token.delegation === "TOKEN" && canVote(token, address);
   const code = (holder.problem as DisplayError | null)?.code;
   if (code === "malformed-request" || code === "state-conflict") {
@@ -46,7 +46,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
               <code dir="ltr">{address}</code>
               <CopyButton value={address} />
             </p>
-            {canDelegate && address !== delegation.current && (
+            {canDelegate && address !== delegation.currentDelegate && (
               <p class="row">
                 <ActionButton kind="primary" onPress={() => delegation.delegate(address)}>
                   {text("delegate")}

@@ -15,34 +15,37 @@ import {
 } from "../../../wallet/token-calls";
 import { connect, connectedWallet, reconnect } from "../../../wallet/wallet";
 
-interface Sent {
+interface Transaction {
   from: string;
   to: string;
   hash: string;
 }
 
-export interface Delegation {
-  /** The address of the connected wallet. */
-  holder: string | null;
+export interface TokenDelegation {
+  walletAddress: string | null;
   /** The wallet's delegate, or its own address if it has none. Null until loaded. */
-  current: string | null;
-  /** The time of the server's daily snapshot, if `current` comes from it because the wallet is on another chain. */
-  readAt: string | null;
+  currentDelegate: string | null;
+  /** Set if `currentDelegate` comes from the server's daily snapshot, because the wallet is on another chain. */
+  snapshotAt: string | null;
   /** Counts the `delegate` calls that needed no transaction, because the delegate was already set. */
-  skipped: number;
+  unchangedCount: number;
   /** Switches the wallet to the token's chain, and reads the current delegate from it. */
   refresh(): Promise<void>;
   /** The last transaction that the wallet has sent from this page. */
-  sent: (Sent & { state: "waiting" | "done" | "failed" }) | null;
+  sent: (Transaction & { state: "waiting" | "done" | "failed" }) | null;
   /** Delegates to a lower-case wallet address. Without an address, revokes the delegation. */
   delegate(to?: string): Promise<void>;
 }
 
-export function useDelegation(token: Token, spaceId: string): Delegation {
-  const [skipped, setSkipped] = useState(0);
+export function useTokenDelegation(token: Token, spaceId: string): TokenDelegation {
+  const [unchangedCount, setUnchangedCount] = useState(0);
   const wallet = useStore(connectedWallet);
-  const [lastSent, setLastSent] = useState<Sent | null>(null);
-  const [chainState, setChainState] = useState<{ of: string; delegate: string | null; failed: Sent | null }>();
+  const [lastSent, setLastSent] = useState<Transaction | null>(null);
+  const [chainState, setChainState] = useState<{
+    of: string;
+    delegate: string | null;
+    failed: Transaction | null;
+  }>();
   const readChain = useCallback(async () => {
     if (wallet) {
       const [delegate, isFailed] = await Promise.all([
@@ -55,18 +58,16 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
   useEffect(() => void reconnect(), []);
   useEffect(() => void readChain(), [readChain]);
 
-  const holder = wallet?.address ?? null;
-  const delegateOnChain = chainState?.of === holder ? chainState.delegate : null;
-  const dailySnapshot = useGet(
-    chainState?.of === holder && !delegateOnChain ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null,
-    {
-      path: { idOrSlug: spaceId, address: holder ?? "" },
-    },
-  ).data;
-  const current = delegateOnChain ?? (dailySnapshot && (dailySnapshot.delegate ?? holder));
+  const walletAddress = wallet?.address ?? null;
+  const delegateOnChain = chainState?.of === walletAddress ? chainState.delegate : null;
+  const needsSnapshot = chainState?.of === walletAddress && !delegateOnChain;
+  const dailySnapshot = useGet(needsSnapshot ? "/api/v1/spaces/{idOrSlug}/holders/{address}" : null, {
+    path: { idOrSlug: spaceId, address: walletAddress ?? "" },
+  }).data;
+  const currentDelegate = delegateOnChain ?? (dailySnapshot && (dailySnapshot.delegate ?? walletAddress));
   // Detect success from the token contract: a Safe or a sped-up transaction never gets a receipt for this hash.
-  const sent: Delegation["sent"] =
-    lastSent?.from === holder
+  const sent: TokenDelegation["sent"] =
+    lastSent?.from === walletAddress
       ? {
           ...lastSent,
           state: delegateOnChain === lastSent.to ? "done" : chainState?.failed === lastSent ? "failed" : "waiting",
@@ -82,12 +83,13 @@ export function useDelegation(token: Token, spaceId: string): Delegation {
     if (to === (pending ?? (await readDelegate(sender, token)))) {
       setChainState({ of: sender.address, delegate: pending ? delegateOnChain : to, failed: null });
       setLastSent(pending ? lastSent : null);
-      setSkipped(skipped + 1);
+      setUnchangedCount(unchangedCount + 1);
     } else if (!(await isWeightless(sender, token)) || (await confirmWeightless())) {
       setLastSent({ from: sender.address, to, hash: await sendDelegation(sender, token, to) });
-      setSkipped(0);
+      setUnchangedCount(0);
     }
   };
   const refresh = async () => selectChain(await connect(), token).then(readChain);
-  return { holder, current, readAt: dailySnapshot?.block.time ?? null, skipped, sent, refresh, delegate };
+  const snapshotAt = dailySnapshot?.block.time ?? null;
+  return { walletAddress, currentDelegate, snapshotAt, unchangedCount, sent, refresh, delegate };
 }

@@ -1,5 +1,3 @@
-// Explanatory texts for the pages about delegation.
-
 import { useEffect } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import type { Schemas } from "../../../api/types";
@@ -35,7 +33,6 @@ export function DelegationHelp({ settings }: { settings: Schemas["SpaceSettings"
   );
 }
 
-/** Shown to guests and non-members. */
 export function MembersOnlyNotice() {
   const isGuest = useStore(account) === null;
   return (
@@ -50,7 +47,7 @@ export function MembersOnlyNotice() {
 }
 
 /** Redirects to the list of delegates. Token spaces use it instead of the pages for member delegation. */
-export function ToDelegates({ slug }: { slug: string }) {
+export function RedirectToDelegates({ slug }: { slug: string }) {
   useEffect(() => void navigate(`/s/${slug}/delegates`, { replace: true }), [slug]);
   return null;
 }

@@ -10,7 +10,7 @@ import type { PageProps } from "../../../shell/router";
 import { useStore } from "../../../store";
 import { SpaceLayout } from "../../space/layout";
 import type { SpaceContext } from "../../space/space-context";
-import { DelegationHelp, MembersOnlyNotice, ToDelegates } from "./delegation-help";
+import { DelegationHelp, MembersOnlyNotice, RedirectToDelegates } from "./delegation-help";
 import { GivenDelegations } from "./given-delegations";
 import { ReceivedDelegations } from "./received-delegations";
 import { WeightCard } from "./weight-card";
@@ -23,7 +23,7 @@ export default function VotingPowerPage({ params: { slug = "" } }: PageProps) {
     <SpaceLayout slug={slug} tab="vote">
       {(context) =>
         context.space.token ? (
-          <ToDelegates slug={slug} />
+          <RedirectToDelegates slug={slug} />
         ) : context.member ? (
           <VotingPower context={context} member={context.member} />
         ) : (

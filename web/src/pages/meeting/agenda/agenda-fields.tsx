@@ -3,9 +3,9 @@ import { TextArea } from "../../../components/form/field";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
-import type { Register } from "../register/use-register";
+import type { MemberRegister } from "../register/use-register";
 import { readAgenda } from "./agenda-lines";
-import { type AgendaItem, type AgendaValues, MAX_ITEMS, withLines } from "./agenda-values";
+import { type AgendaItem, type AgendaValues, MAX_ITEMS, withAgendaText } from "./agenda-values";
 import { ItemFields } from "./item-fields";
 import { useSpaceFacts } from "./with-space-facts";
 
@@ -13,7 +13,7 @@ const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meet
 
 interface Props {
   value: AgendaValues;
-  register: Register | undefined;
+  register: MemberRegister | undefined;
   onChange(value: AgendaValues): void;
 }
 
@@ -24,7 +24,8 @@ export function AgendaFields({ value, register, onChange }: Props) {
   const { leftOut, joined } = useMemo(() => readAgenda(lines, taken), [lines, taken]);
   const replace = (item: AgendaItem) =>
     onChange({ ...value, items: items.map((one) => (one.key === item.key ? item : one)) });
-  const makeItemOfLine = (line: string) => onChange(withLines({ ...value, taken: [...taken, line] }, lines, facts));
+  const makeItemOfLine = (line: string) =>
+    onChange(withAgendaText({ ...value, taken: [...taken, line] }, lines, facts));
   return (
     <>
       <TextArea
@@ -34,17 +35,17 @@ export function AgendaFields({ value, register, onChange }: Props) {
         rows={6}
         value={lines}
         required
-        onInput={({ currentTarget }) => onChange(withLines(value, currentTarget.value, facts))}
+        onInput={({ currentTarget }) => onChange(withAgendaText(value, currentTarget.value, facts))}
       />
       {leftOut.length > 0 && (
         <Notice>
           <p>{text("lines.left-out")}</p>
-          <Lines of={leftOut} onTake={makeItemOfLine} />
+          <UnparsedLines of={leftOut} onTake={makeItemOfLine} />
         </Notice>
       )}
       {joined.length > 0 && (
         <Disclosure title={text("lines.joined", { number: joined.length })}>
-          {() => <Lines of={joined} onTake={makeItemOfLine} />}
+          {() => <UnparsedLines of={joined} onTake={makeItemOfLine} />}
         </Disclosure>
       )}
       {items.length > 0 && (
@@ -68,7 +69,7 @@ export function AgendaFields({ value, register, onChange }: Props) {
   );
 }
 
-function Lines({ of, onTake }: { of: readonly string[]; onTake(line: string): void }) {
+function UnparsedLines({ of, onTake }: { of: readonly string[]; onTake(line: string): void }) {
   return (
     <ul class="roll loose-lines">
       {[...new Set(of)].map((line) => (

@@ -1,10 +1,17 @@
 // Reads the items of an agenda that was pasted from a word processor, a PDF, a spreadsheet or a mail.
 
-import { type AgendaEntry, numbered, type Outlined } from "./reading/agenda-numbers";
+import { type AgendaEntry, numberItems, type OutlineItem } from "./reading/agenda-numbers";
 import { withoutEmphasis } from "./reading/line-marks";
-import { type MarkedLine, withMarks } from "./reading/list-marks";
+import { type MarkedLine, withListMarkers } from "./reading/list-marks";
 import { markedRoles } from "./reading/marked-list";
-import { CAPTION, type Line, linesOf, PAGE_NUMBER, type Role, startsLower } from "./reading/pasted-lines";
+import {
+  AGENDA_CAPTION,
+  type LineRole,
+  linesOf,
+  PAGE_NUMBER,
+  type PastedLine,
+  startsLower,
+} from "./reading/pasted-lines";
 import { mainLevel, plainRoles, withPlainTitles } from "./reading/plain-list";
 
 /** Later lines are not parsed: no agenda is that long, and parsing runs at each keystroke. */
@@ -22,7 +29,7 @@ export interface Agenda {
 export function readAgenda(pasted: string, taken: readonly string[] = []): Agenda {
   const all = linesOf(pasted);
   const { lines, roles } = readList(all.slice(0, MAX_LINES));
-  const items: Outlined[] = [];
+  const items: OutlineItem[] = [];
   const agenda: Agenda = { entries: [], leftOut: [], joined: [] };
   for (const [i, { text, indent }] of all.entries()) {
     const [role = "out", above] = [roles[i], items.at(-1)];
@@ -46,22 +53,22 @@ export function readAgenda(pasted: string, taken: readonly string[] = []): Agend
     }
   }
   const titled = items.map((item) => ({ ...item, title: tidy(item.title) })).filter(({ title }) => title !== "");
-  return { ...agenda, entries: numbered(titled) };
+  return { ...agenda, entries: numberItems(titled) };
 }
 
 /** Finds each line's number or bullet and its role. Drops page numbers and the cover letter above "Agenda". */
-function readList(pasted: readonly Line[]): { lines: MarkedLine[]; roles: Role[] } {
-  const lines = withMarks(pasted.map((line) => (PAGE_NUMBER.test(line.text) ? { ...line, text: "" } : line)));
+function readList(pasted: readonly PastedLine[]): { lines: MarkedLine[]; roles: LineRole[] } {
+  const lines = withListMarkers(pasted.map((line) => (PAGE_NUMBER.test(line.text) ? { ...line, text: "" } : line)));
   const caption = lines.findIndex(
     ({ text, followsGap }, i) =>
-      CAPTION.test(text) && (i === 0 || followsGap || text.endsWith(":") || lines[i + 1]?.mark?.count === 1),
+      AGENDA_CAPTION.test(text) && (i === 0 || followsGap || text.endsWith(":") || lines[i + 1]?.mark?.count === 1),
   );
   const start = lines.some(({ mark }, i) => i < caption && mark?.count === 2) ? 0 : caption + 1;
   const [letter, list] = [lines.slice(0, start), lines.slice(start)];
   const level = mainLevel(list);
   const items = level === null ? withPlainTitles(list) : list;
   const roles = level === null ? plainRoles(items) : markedRoles(items, level);
-  return { lines: [...letter, ...items], roles: [...letter.map((): Role => "out"), ...roles] };
+  return { lines: [...letter, ...items], roles: [...letter.map((): LineRole => "out"), ...roles] };
 }
 
 /** Formats titles as agenda text. Adds numbers only if needed, because plain lines are easier to edit. */

@@ -30,7 +30,7 @@ export const NO_AGENDA: AgendaValues = { lines: "", taken: [], items: [], remove
 /** The number of an item as the agenda shows it. */
 export const numberAt = ({ number }: { number?: string | null }, i: number) => number ?? String(i + 1);
 
-export function agendaOf(stored: readonly ItemRequest[], facts: SpaceFacts): AgendaValues {
+export function agendaValuesOf(stored: readonly ItemRequest[], facts: SpaceFacts): AgendaValues {
   const lines = agendaText(
     stored.map(({ title }) => title),
     stored.map(({ number }) => number ?? null),
@@ -55,7 +55,7 @@ export function agendaRequest({ items }: AgendaValues, facts: SpaceFacts): ItemR
 }
 
 /** Applies new text. Matches lines to items by title, and edited lines by position or similar title. */
-export function withLines(old: AgendaValues, lines: string, { settings }: SpaceFacts): AgendaValues {
+export function withAgendaText(old: AgendaValues, lines: string, { settings }: SpaceFacts): AgendaValues {
   const { entries } = readAgenda(lines, old.taken);
   const unmatched = new Set([...old.items, ...old.removed]);
   let lastKey = Math.max(-1, ...[...unmatched].map(({ key }) => key));

@@ -10,10 +10,10 @@ import { SystemField } from "../../write/vote/kind-fields";
 import { OptionFields } from "../../write/vote/option-fields";
 import { VoteSettings } from "../../write/vote/vote-settings";
 import { PersonPicker } from "../register/person-picker";
-import type { Register } from "../register/use-register";
+import type { MemberRegister } from "../register/use-register";
 import { findMembers } from "./find-members";
 import { approvalOf, withSystem } from "./item-kinds";
-import { itemMarks } from "./item-marks";
+import { itemLabels } from "./item-labels";
 import { type ItemValues, itemRules } from "./item-values";
 import { useSpaceFacts } from "./with-space-facts";
 
@@ -22,7 +22,7 @@ const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meet
 interface Props {
   path: string;
   item: ItemValues;
-  register: Register | undefined;
+  register: MemberRegister | undefined;
   change(changed: Partial<ItemValues>): void;
 }
 
@@ -34,7 +34,7 @@ export default function ItemDetails({ path, item, register, change }: Props) {
   const { rules, voters } = itemRules(item, facts);
   const approval = approvalOf(item, settings);
   const setRules = (changed: ItemValues["rules"]) => change({ rules: { ...item.rules, ...changed } });
-  const marks = itemMarks(item, facts);
+  const marks = itemLabels(item, facts);
   const fields = { path, values: item, settings, change };
   return (
     <>

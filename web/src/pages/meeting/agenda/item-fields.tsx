@@ -2,7 +2,7 @@ import { useRef } from "preact/hooks";
 import { Options, Select } from "../../../components/form/field";
 import { lazy } from "../../../components/loading/lazy";
 import { messages } from "../../../i18n/messages";
-import type { Register } from "../register/use-register";
+import type { MemberRegister } from "../register/use-register";
 import { ITEM_KINDS, type ItemKind, kindOf, withItemKind } from "./item-kinds";
 import type { ItemValues } from "./item-values";
 import { useSpaceFacts } from "./with-space-facts";
@@ -19,7 +19,7 @@ interface Props<T> {
   label: string;
   item: T;
   /** The meeting's member register. If given, invitees who have not joined can be excluded from the vote too. */
-  register?: Register | undefined;
+  register?: MemberRegister | undefined;
   onChange(item: T): void;
 }
 

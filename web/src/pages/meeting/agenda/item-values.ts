@@ -13,7 +13,7 @@ import {
 import { effectiveRules, type Rules } from "../../write/draft-rules";
 import { proposeRules } from "../../write/publish/electorate-rules";
 import { rethrowTranslated } from "../../write/validation";
-import { keepStored } from "./keep-stored";
+import { applyEditedFields } from "./edited-fields";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
@@ -25,7 +25,7 @@ export interface ItemValues extends MotionValues {
   excluded: string[];
   /** Whether the user has changed any field. Until then, the item's kind is guessed from its title. */
   isEdited: boolean;
-  /** The item as the server has it. */
+  /** The saved item from the server; null for a new one. */
   stored: ItemRequest | null;
 }
 
@@ -98,12 +98,12 @@ export function itemRequest(item: ItemValues, facts: SpaceFacts): ItemRequest {
   if (before.system !== item.system || before.isHeading !== item.isHeading) {
     return { ...edited, ...(stored.id && { id: stored.id }) };
   }
-  const rules = stored.rules && keepStored(stored.rules, untouched.rules ?? {}, edited.rules ?? {});
-  return { ...keepStored(stored, untouched, edited), ...(rules && { rules }) };
+  const rules = stored.rules && applyEditedFields(stored.rules, untouched.rules ?? {}, edited.rules ?? {});
+  return { ...applyEditedFields(stored, untouched, edited), ...(rules && { rules }) };
 }
 
 /** Maps a field of an item's request to the form field that shows its error. */
-export function itemField(field: string): string {
+export function itemFormField(field: string): string {
   return field
     .replace(/(?:\brules\b|choices$|number$|\bid$).*/, "kind")
     .replace(/\bsystem$/, "kind")
@@ -127,7 +127,7 @@ export function validateItem(item: ItemValues, path: string): FieldProblem[] {
 }
 
 /** Returns a catch handler that rethrows an API error with its field names mapped by `fieldOf`. */
-export function rethrowAt(fieldOf: (field: string) => string): (problem: unknown) => never {
+export function rethrowWithFormFields(fieldOf: (field: string) => string): (problem: unknown) => never {
   return (problem) => {
     if (!(problem instanceof Problem)) {
       throw problem;

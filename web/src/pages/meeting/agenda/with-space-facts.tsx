@@ -11,14 +11,13 @@ export const SpaceFactsContext = createContext<SpaceFacts | null>(null);
 /** For components inside of `WithSpaceFacts`. */
 export const useSpaceFacts = () => useContext(SpaceFactsContext) as SpaceFacts;
 
-/** Loads a space's settings and electorate size, which determine agenda items' rules, and provides them as context. */
-export function WithSpaceFacts({
-  spaceId,
-  children,
-}: {
+interface WithSpaceFactsProps {
   spaceId: string;
   children(facts: SpaceFacts): ComponentChildren;
-}) {
+}
+
+/** Loads a space's settings and electorate size, which determine agenda items' rules, and provides them as context. */
+export function WithSpaceFacts({ spaceId, children }: WithSpaceFactsProps) {
   const overview = useRecentSpaceOverview(spaceId);
   const size = useGet("/api/v1/spaces/{idOrSlug}/electorate", { path: { idOrSlug: spaceId } });
   return (

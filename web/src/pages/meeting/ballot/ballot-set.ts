@@ -4,7 +4,7 @@ import type { Ballot } from "./use-ballot";
 
 export interface BallotSet {
   bySlot: Map<string, Ballot>;
-  /** Renders the form again, because its button may change. */
+  /** Re-renders the form, because its submit button depends on the ballots. */
   redraw(): void;
   /** The ballots that can still be edited; those for represented members come first. */
   editable(): Ballot[];
@@ -20,7 +20,7 @@ export function useBallotSet(): BallotSet {
 }
 
 /** Keeps a ballot in the set for as long as its component is shown. */
-export function useInSet({ bySlot, redraw }: BallotSet, ballot: Ballot): void {
+export function useBallotInSet({ bySlot, redraw }: BallotSet, ballot: Ballot): void {
   const { slot, isEditable, isChecking, isEncrypting } = ballot;
   useLayoutEffect(() => void bySlot.set(slot, ballot));
   useLayoutEffect(() => () => void (bySlot.delete(slot) && redraw()), [bySlot, slot, redraw]);
@@ -29,7 +29,7 @@ export function useInSet({ bySlot, redraw }: BallotSet, ballot: Ballot): void {
 }
 
 /** Checks the ballots, and moves the focus to the first that is not valid. */
-export function areValid(ballots: readonly Ballot[], form: HTMLElement | null): boolean {
+export function validateBallots(ballots: readonly Ballot[], form: HTMLElement | null): boolean {
   const invalid = ballots.filter((one) => !one.validate()).map(({ slot }) => `[data-slot="${slot}"] .ballot`);
   if (invalid.length > 0) {
     form?.querySelector<HTMLElement>(invalid.join())?.focus();

@@ -2,8 +2,8 @@ import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotBody } from "./ballot-body";
-import { type BallotSet, useInSet } from "./ballot-set";
-import type { Outbox } from "./outbox";
+import { type BallotSet, useBallotInSet } from "./ballot-set";
+import type { BallotOutbox } from "./outbox";
 import { useBallot } from "./use-ballot";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
@@ -12,18 +12,18 @@ interface Props {
   proposal: BallotProposal;
   giverId: string;
   name: string;
-  outbox: Outbox;
+  outbox: BallotOutbox;
   set: BallotSet;
   isReview: boolean;
   /** Drops this separate ballot, so that the proxy holder's own ballot counts for the giver again. */
-  onJoin(): void;
+  onDiscard(): void;
 }
 
 /** The separate ballot that a proxy holder casts for one giver (a member whom they represent). */
-export function GiverBallot({ proposal, giverId, name, outbox, set, isReview, onJoin }: Props) {
+export function GiverBallot({ proposal, giverId, name, outbox, set, isReview, onDiscard }: Props) {
   const ballot = useBallot(proposal, outbox, giverId);
   const { choice, isEditable, stored } = ballot;
-  useInSet(set, ballot);
+  useBallotInSet(set, ballot);
   const title = text("giver.title", { name });
   return isReview && !isEditable ? null : (
     <section class="stack tight giver-ballot" aria-label={title}>
@@ -34,7 +34,7 @@ export function GiverBallot({ proposal, giverId, name, outbox, set, isReview, on
         <BallotBody ballot={ballot} />
       )}
       {isEditable && !stored && !isReview && (
-        <button type="button" class="link" onClick={onJoin}>
+        <button type="button" class="link" onClick={onDiscard}>
           {text("giver.join")}
         </button>
       )}

@@ -2,13 +2,13 @@ import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
+import type { MeetingMember } from "../member/meeting-member";
 import type { VoteTerms } from "../member/representation";
-import type { Seat } from "../member/seat";
 import { BallotBody } from "./ballot-body";
 import { BallotProxies } from "./ballot-proxies";
-import { areValid, useBallotSet, useInSet } from "./ballot-set";
+import { useBallotInSet, useBallotSet, validateBallots } from "./ballot-set";
 import { useBallot } from "./use-ballot";
-import { type Totals, WeightWarning } from "./weight-warning";
+import { type AttendanceTotals, WeightWarning } from "./weight-warning";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
@@ -17,9 +17,9 @@ const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("me
 interface Props {
   /** Null between votes. The component stays mounted, so that its code is already loaded when a vote opens. */
   proposal: BallotProposal | null;
-  seat: Seat;
+  member: MeetingMember;
   terms: VoteTerms;
-  totals: Totals | null;
+  totals: AttendanceTotals | null;
 }
 
 /** The ballot form for an attendee of a live meeting, for the vote that the chair has opened. */
@@ -27,28 +27,28 @@ export default function HallBallot({ proposal, ...props }: Props) {
   return proposal && <OpenBallot key={proposal.id} proposal={proposal} {...props} />;
 }
 
-function OpenBallot({ proposal, seat, terms, totals }: Props & { proposal: BallotProposal }) {
-  const ballot = useBallot(proposal, seat.outbox);
+function OpenBallot({ proposal, member, terms, totals }: Props & { proposal: BallotProposal }) {
+  const ballot = useBallot(proposal, member.outbox);
   const set = useBallotSet();
-  useInSet(set, ballot);
+  useBallotInSet(set, ballot);
   const forGivers = set.editable().filter(({ giverId }) => giverId).length;
   const count = forGivers + Number(ballot.isEditable);
   const isBusy = ballot.isChecking || ballot.isEncrypting;
   const submit = (event: Event & { currentTarget: HTMLFormElement }) => {
     event.preventDefault();
     const ballots = set.editable();
-    for (const one of areValid(ballots, event.currentTarget) ? ballots : []) {
+    for (const one of validateBallots(ballots, event.currentTarget) ? ballots : []) {
       void one.send();
     }
   };
   return (
     <form class="card my-vote" onSubmit={submit} onKeyDown={ignoreEnter} noValidate>
-      <BallotBody ballot={ballot} isLate={seat.weight !== "0"} takesFocus />
-      <BallotProxies ballot={ballot} seat={seat} terms={terms} set={set} />
+      <BallotBody ballot={ballot} isLate={member.weight !== "0"} takesFocus />
+      <BallotProxies ballot={ballot} member={member} terms={terms} set={set} />
       {count > 0 && (
         <>
           <BallotFacts proposal={proposal}>
-            <WeightWarning proposal={proposal} seat={seat} totals={totals} />
+            <WeightWarning proposal={proposal} member={member} totals={totals} />
           </BallotFacts>
           <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
             {count > 1

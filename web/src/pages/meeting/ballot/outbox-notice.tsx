@@ -5,13 +5,18 @@ import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
 import { subjectOf } from "../core/subject/subjects";
 import type { LiveMeeting } from "../core/use-meeting";
-import type { Seat } from "../member/seat";
-import { partsOf } from "./slots";
+import type { MeetingMember } from "../member/meeting-member";
+import { parseSlot } from "./slots";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
+interface Props {
+  live: LiveMeeting;
+  member: MeetingMember;
+}
+
 /** Says which ballots were refused or have not arrived yet, whatever item the meeting has reached. */
-export function OutboxNotice({ live: { meeting, floor }, seat: { outbox, holds } }: { live: LiveMeeting; seat: Seat }) {
+export function OutboxNotice({ live: { meeting, floor }, member: { outbox, holds } }: Props) {
   const states = useStore(outbox.ballots);
   const describeError = useDescribeError();
   const reasonOf = (problem: Problem) => text.find(`refused.${problem.code}`) ?? describeError(problem);
@@ -19,7 +24,7 @@ export function OutboxNotice({ live: { meeting, floor }, seat: { outbox, holds }
     if (!refusal) {
       return [];
     }
-    const { voteId, giverId } = partsOf(slot);
+    const { voteId, giverId } = parseSlot(slot);
     const vote = floor?.votes.find(({ proposalId }) => proposalId === voteId);
     const number = subjectOf(meeting, vote?.itemId)?.number ?? "";
     const name = holds.find(({ id }) => id === giverId)?.name ?? text("proxy.others", { count: 1 });

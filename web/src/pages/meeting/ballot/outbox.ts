@@ -18,7 +18,7 @@ import {
   sendBallot,
 } from "../../proposal/vote/cast/send-ballot";
 import { ballotStorageKey } from "../../proposal/vote/voter-context";
-import { partsOf, slotOf } from "./slots";
+import { parseSlot, slotOf } from "./slots";
 
 const RESPONSE_TIMEOUT_MS = 10_000;
 const RETRY_DELAY_MS = 2000;
@@ -37,7 +37,7 @@ export interface BallotState {
 }
 
 /** Sends ballots and tracks their state. Each `id` is a slot: the key of one ballot, from {@link slotOf}. */
-export class Outbox {
+export class BallotOutbox {
   readonly ballots = new Store<Readonly<Record<string, BallotState>>>({});
   private readonly stopped = new AbortController();
   /** The server limits the concurrent ballots of one account, so they are sent in turn. */
@@ -58,14 +58,14 @@ export class Outbox {
     if (this.stateOf(id).pending) {
       return;
     }
-    keepPendingBallot(this.nameOf(id), pending);
+    keepPendingBallot(this.storageKeyOf(id), pending);
     this.update(id, { pending, refusal: null, isDelayed: !navigator.onLine });
-    await this.deliver(id, pending);
+    await this.sendGiversFirst(id, pending);
   }
 
   /** Whether an earlier visit has left a ballot without an answer. */
   hasUnanswered(id: string): boolean {
-    return readPendingBallot(this.nameOf(id)) !== null;
+    return readPendingBallot(this.storageKeyOf(id)) !== null;
   }
 
   /** Loads the stored ballot. Resends or resolves a ballot that an earlier visit left pending. */
@@ -74,7 +74,7 @@ export class Outbox {
     if (this.stateOf(id).pending) {
       return;
     }
-    const left = readPendingBallot(this.nameOf(id));
+    const left = readPendingBallot(this.storageKeyOf(id));
     this.update(id, { pending: left, isDelayed: left !== null });
     const stored = await this.readStored(id);
     const slots = (this.stateOf(id).voter?.received ?? []).map(({ ownerId }) => slotOf(id, ownerId));
@@ -83,7 +83,7 @@ export class Outbox {
       return;
     }
     if (stored === null) {
-      await this.deliver(id, left);
+      await this.sendGiversFirst(id, left);
     } else {
       // Do not resend: the stored ballot may be a newer one from another device.
       this.settle(id, (await this.isStored(id, left, stored)) ? null : new Problem("no-answer", 0, "not stored"));
@@ -101,8 +101,8 @@ export class Outbox {
   }
 
   /** Sends ballots for proxy givers first. Otherwise the member's own would cast their weight, perhaps finally. */
-  private async deliver(id: string, ballot: PendingBallot): Promise<void> {
-    const { voteId, giverId } = partsOf(id);
+  private async sendGiversFirst(id: string, ballot: PendingBallot): Promise<void> {
+    const { voteId, giverId } = parseSlot(id);
     const before = this.forGivers.get(voteId);
     if (giverId) {
       const sent = this.send(id, { ...ballot, onBehalfOf: giverId });
@@ -115,17 +115,17 @@ export class Outbox {
   }
 
   private async send(id: string, ballot: PendingBallot): Promise<void> {
-    const { voteId } = partsOf(id);
-    const send = (signal: AbortSignal) => sendBallot(voteId, ballot, this.nameOf(id), this.voter.id, signal);
+    const { voteId } = parseSlot(id);
+    const send = (signal: AbortSignal) => sendBallot(voteId, ballot, this.storageKeyOf(id), this.voter.id, signal);
     try {
-      const receipt = await this.withRetries(id, () => this.inTurn(() => this.limited(send)));
+      const receipt = await this.withRetries(id, () => this.enqueue(() => this.requestWithTimeout(send)));
       this.update(id, { stored: { choice: receipt.choice, reason: null, receipt } });
       this.settle(id, null);
     } catch (refusal) {
       // An earlier attempt may have arrived before the vote closed or the member left.
       const stored = await this.readStored(id);
       if (!this.stopped.signal.aborted) {
-        if (ballot.onBehalfOf && stored === null && isAfterGiversOwn(refusal as Problem)) {
+        if (ballot.onBehalfOf && stored === null && hasGiverVoted(refusal as Problem)) {
           this.update(id, { stored: null, hasNoVote: true });
         }
         this.settle(id, stored && (await this.isStored(id, ballot, stored)) ? null : (refusal as Problem));
@@ -134,23 +134,23 @@ export class Outbox {
   }
 
   private async readStored(id: string): Promise<Schemas["MyBallot"] | null> {
-    const { voteId, giverId } = partsOf(id);
+    const { voteId, giverId } = parseSlot(id);
     const path = { id: voteId };
     const read = (signal: AbortSignal) => api.get("/api/v1/proposals/{id}/ballot/status", { path, signal });
-    const status = await this.withRetries(id, () => this.limited(read)).catch(() => null);
+    const status = await this.withRetries(id, () => this.requestWithTimeout(read)).catch(() => null);
     const { voter, ballot = null, forGivers } = status?.data ?? {};
     if (voter !== undefined) {
       this.update(voteId, { voter });
     }
-    this.show(voteId, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });
+    this.applyIfNewer(voteId, { stored: ballot, hasNoVote: voter === null || voter?.weight === "0" });
     for (const stored of forGivers ?? []) {
-      this.show(slotOf(voteId, stored.voterId), { stored });
+      this.applyIfNewer(slotOf(voteId, stored.voterId), { stored });
     }
     return giverId ? (forGivers?.find(({ voterId }) => voterId === giverId) ?? null) : ballot;
   }
 
   /** Applies a loaded state unless it is stale: a slow response must not hide a newer ballot. */
-  private show(id: string, read: BallotState): void {
+  private applyIfNewer(id: string, read: BallotState): void {
     if ((read.stored?.receipt.revision ?? 0) >= (this.stateOf(id).stored?.receipt.revision ?? 0)) {
       this.update(id, read);
     }
@@ -161,9 +161,9 @@ export class Outbox {
   }
 
   private settle(id: string, refusal: Problem | null): void {
-    clearPendingBallot(this.nameOf(id));
+    clearPendingBallot(this.storageKeyOf(id));
     if (refusal === null) {
-      removeDraft(`ballot/${this.nameOf(id)}`);
+      removeDraft(`ballot/${this.storageKeyOf(id)}`);
     }
     this.update(id, { pending: null, isDelayed: false, refusal });
   }
@@ -184,18 +184,18 @@ export class Outbox {
   }
 
   /** Runs a request with a timeout. Rejects after `stop`, when another user may be signed in. */
-  private limited<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  private requestWithTimeout<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal } = this.stopped;
     return signal.aborted ? Promise.reject(new Error("stopped")) : withTimeout(RESPONSE_TIMEOUT_MS, signal, request);
   }
 
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
     const result = this.queue.then(work, work);
     this.queue = result;
     return result;
   }
 
-  private nameOf(id: string): string {
+  private storageKeyOf(id: string): string {
     return ballotStorageKey(id, this.voter);
   }
 
@@ -209,4 +209,4 @@ export class Outbox {
 }
 
 /** Whether the giver has voted in person. Unlike a refused change, that refusal has no `revision`. */
-const isAfterGiversOwn = ({ code, extensions }: Problem) => code === "already-voted" && !("revision" in extensions);
+const hasGiverVoted = ({ code, extensions }: Problem) => code === "already-voted" && !("revision" in extensions);

@@ -3,7 +3,7 @@ import { useGet } from "../../../api/queries";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { messages } from "../../../i18n/messages";
 import { StoredBallot } from "../../proposal/vote/stored-ballot";
-import type { Seat } from "../member/seat";
+import type { MeetingMember } from "../member/meeting-member";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -11,7 +11,7 @@ const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting")
  * Shows the member's ballots and receipts in a closed vote, including those cast as a proxy holder. Loads them from the
  * server, because tellers or a proxy holder may have cast one for the member.
  */
-export default function OwnBallot({ id, holds }: { id: string; holds: Seat["holds"] }) {
+export default function OwnBallot({ id, holds }: { id: string; holds: MeetingMember["holds"] }) {
   const status = useGet("/api/v1/proposals/{id}/ballot/status", { path: { id } });
   const { ballot, forGivers } = status.data ?? {};
   const proposal = useGet(ballot || forGivers ? "/api/v1/proposals/{id}" : null, { path: { id } });

@@ -12,11 +12,11 @@ import { useStore } from "../../../store";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
 import { ItemText } from "../core/subject/item-text";
+import type { MeetingMember } from "../member/meeting-member";
 import { exclusionSentences, Sentences, type VoteTerms } from "../member/representation";
-import type { Seat } from "../member/seat";
 import { BallotBody } from "./ballot-body";
 import { BallotProxies } from "./ballot-proxies";
-import { areValid, type BallotSet, useBallotSet, useInSet } from "./ballot-set";
+import { type BallotSet, useBallotInSet, useBallotSet, validateBallots } from "./ballot-set";
 import { useBallot } from "./use-ballot";
 import { WeightWarning } from "./weight-warning";
 
@@ -30,13 +30,18 @@ export interface PostalVote {
   terms: VoteTerms;
 }
 
-export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; seat: Seat }) {
+interface PostalBallotsProps {
+  votes: PostalVote[];
+  member: MeetingMember;
+}
+
+export default function PostalBallots({ votes, member }: PostalBallotsProps) {
   const proposals = votes.map(({ proposal }) => proposal);
   const set = useBallotSet();
   const [isReview, setReview] = useState(false);
   const [isEmpty, setEmpty] = useState(false);
   const form = useRef<HTMLFormElement>(null);
-  const states = useStore(seat.outbox.ballots);
+  const states = useStore(member.outbox.ballots);
   const counted = proposals.filter(({ id }) => states[id]?.stored && !states[id].pending).length;
   // A ballot for a proxy giver cannot be skipped: the member's own ballot would then cast the giver's weight.
   const chosen = () => set.editable().filter(({ choice, giverId }) => choice !== null || giverId);
@@ -49,7 +54,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
   const submit = async (event: Event) => {
     event.preventDefault();
     setEmpty(chosen().length === 0);
-    if (!areValid(chosen(), form.current)) {
+    if (!validateBallots(chosen(), form.current)) {
       return;
     }
     if (isReview) {
@@ -81,7 +86,7 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
             : voteText("title")}
       </h2>
       {votes.map((vote) => (
-        <PostalItem key={vote.proposal.id} {...{ ...vote, seat, set, isReview }} hasFacts={!sharesFacts} />
+        <PostalItem key={vote.proposal.id} {...{ ...vote, member, set, isReview }} hasFacts={!sharesFacts} />
       ))}
       {isReview && sharesFacts && first && <BallotFacts proposal={first} />}
       {isEmpty && (
@@ -106,37 +111,37 @@ export default function PostalBallots({ votes, seat }: { votes: PostalVote[]; se
 }
 
 interface ItemProps extends PostalVote {
-  seat: Seat;
+  member: MeetingMember;
   set: BallotSet;
   isReview: boolean;
   hasFacts: boolean;
 }
 
-function PostalItem({ proposal, number, terms, seat, set, isReview, hasFacts }: ItemProps) {
+function PostalItem({ proposal, number, terms, member, set, isReview, hasFacts }: ItemProps) {
   const { id, title, rules } = proposal;
   // Load the proposal: the agenda does not list candidates who withdrew during the vote.
   const withdrawn = useGet(fillsSeats(rules ?? {}) ? "/api/v1/proposals/{id}" : null, { path: { id } }).data?.withdrawn;
-  const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, seat.outbox);
+  const ballot = useBallot({ ...proposal, withdrawn: withdrawn ?? [] }, member.outbox);
   const { isEditable, choice } = ballot;
-  useInSet(set, ballot);
+  useBallotInSet(set, ballot);
   return isReview && !isEditable && !set.editable().some((one) => one.proposal.id === id) ? null : (
     <section class="card my-vote" data-vote={id} aria-labelledby={`title-${id}`}>
       <h3 id={`title-${id}`} dir="auto">
         {number}. {title}
       </h3>
       {!isReview && <ItemText of={{ body: introOf(proposal) }} />}
-      {!isReview && <Sentences of={exclusionSentences(seat, terms)} />}
+      {!isReview && <Sentences of={exclusionSentences(member, terms)} />}
       {!isReview ? (
-        !terms.excluded.includes(seat.id) && <BallotBody ballot={ballot} isLate={seat.weight !== "0"} />
+        !terms.excluded.includes(member.id) && <BallotBody ballot={ballot} isLate={member.weight !== "0"} />
       ) : !isEditable ? null : choice === null ? (
         <p class="quiet">{text("postal.skipped")}</p>
       ) : (
         <ChoiceSummary {...ballot.spec} choice={choice} />
       )}
-      <BallotProxies {...{ ballot, seat, terms, set, isReview }} />
+      <BallotProxies {...{ ballot, member, terms, set, isReview }} />
       {isReview && hasFacts && choice !== null && (
         <BallotFacts proposal={proposal}>
-          <WeightWarning proposal={proposal} seat={seat} totals={null} />
+          <WeightWarning proposal={proposal} member={member} totals={null} />
         </BallotFacts>
       )}
     </section>

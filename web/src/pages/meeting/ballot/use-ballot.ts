@@ -10,7 +10,7 @@ import { type BallotProposal, ballotSpecOf } from "../../proposal/vote/ballot-sp
 import { newPendingBallot } from "../../proposal/vote/cast/send-ballot";
 import { useEncryption } from "../../proposal/vote/cast/use-encryption";
 import { useBallotStorageKey } from "../../proposal/vote/voter-context";
-import type { Outbox } from "./outbox";
+import type { BallotOutbox } from "./outbox";
 import { slotOf } from "./slots";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
@@ -21,7 +21,7 @@ const EMPTY: { choice: Choice | null; reason: string } = { choice: null, reason:
 export type Ballot = ReturnType<typeof useBallot>;
 
 /** @param giverId the represented member, if a proxy holder casts this ballot separately for them */
-export function useBallot(proposal: BallotProposal, outbox: Outbox, giverId?: string) {
+export function useBallot(proposal: BallotProposal, outbox: BallotOutbox, giverId?: string) {
   const slot = slotOf(proposal.id, giverId);
   const spec = ballotSpecOf(proposal);
   const isSecret = !!spec.rules.secret;

@@ -4,11 +4,11 @@ import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { unitWeight } from "../../../i18n/weights";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
-import type { Seat } from "../member/seat";
+import type { MeetingMember } from "../member/meeting-member";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
-export interface Totals {
+export interface AttendanceTotals {
   totalWeight: string;
   members: number;
 }
@@ -16,8 +16,8 @@ export interface Totals {
 /** Whether ballots can differ in weight. Assumes so if the totals are unknown. */
 export function isWeighted(
   proposal: BallotProposal,
-  { weight, holds }: Pick<Seat, "weight" | "holds">,
-  totals: Totals | null,
+  { weight, holds }: Pick<MeetingMember, "weight" | "holds">,
+  totals: AttendanceTotals | null,
 ): boolean {
   const unit = unitWeight(proposal);
   const isOneEach =
@@ -28,18 +28,18 @@ export function isWeighted(
 
 interface Props {
   proposal: BallotProposal;
-  seat: Seat;
+  member: MeetingMember;
   /** Null in a postal vote, which has no attendance totals. */
-  totals: Totals | null;
+  totals: AttendanceTotals | null;
 }
 
 /** Renders the warning as an item for the list in `BallotFacts`. */
-export function WeightWarning({ proposal, seat, totals }: Props) {
+export function WeightWarning({ proposal, member, totals }: Props) {
   const { id, rules } = proposal;
   const needsTotals = rules?.secret && !rules.oneMemberOneVote && totals === null;
   const { data } = useGet(needsTotals ? "/api/v1/proposals/{id}/electorate" : null, { path: { id } });
   const frozen = data?.totalWeight && data.voters ? { totalWeight: data.totalWeight, members: data.voters } : null;
-  return rules?.secret && isWeighted(proposal, seat, totals ?? frozen) ? (
+  return rules?.secret && isWeighted(proposal, member, totals ?? frozen) ? (
     <li>
       <Icon name="alert" />
       <strong>{text(rules.oneMemberOneVote ? "secret.proxies" : "secret.weighted")}</strong>

@@ -11,10 +11,10 @@ import { TEXT_LIMITS, throwIfInvalid, validateLength } from "../../write/validat
 import { ItemFields } from "../agenda/item-fields";
 import {
   type ItemValues,
-  itemField,
+  itemFormField,
   itemRequest,
   newItem,
-  rethrowAt,
+  rethrowWithFormFields,
   type SpaceFacts,
   validateItem,
   withQuorum,
@@ -26,14 +26,13 @@ import type { Meeting } from "../core/types";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const writeText = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-/** The form that adds an agenda item after the meeting's notice was sent. */
-export default function AddItem({
-  meeting: { id, spaceId, details },
-  onAdded,
-}: {
+interface Props {
   meeting: Meeting;
   onAdded(meeting: Meeting): void;
-}) {
+}
+
+/** The form that adds an agenda item after the meeting's notice was sent. */
+export default function AddItem({ meeting: { id, spaceId, details }, onAdded }: Props) {
   const keyOf = useIdempotencyKey();
   const [kept, setItem, clear] = useDraft(`item/${id}`, newItem(""));
   const add = async (item: ItemValues, facts: SpaceFacts) => {
@@ -41,7 +40,7 @@ export default function AddItem({
     const body = itemRequest(item, facts);
     const { data } = await api
       .post("/api/v1/meetings/{id}/items", { path: { id }, body, key: keyOf(body) })
-      .catch(rethrowAt(itemField));
+      .catch(rethrowWithFormFields(itemFormField));
     clear();
     toast(text("add-item.done", { number: data.items.at(-1)?.number ?? data.items.length }));
     onAdded(data);

@@ -5,10 +5,10 @@ import { FormButton } from "../../../components/form/form-button";
 import { confirm } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import { AmendmentButton } from "../core/subject/amendment-button";
-import { MarkedChanges } from "../core/subject/marked-changes";
 import { baseTextOf } from "../core/subject/subjects";
+import { WordingDiff } from "../core/subject/wording-diff";
 import type { Amendment, Item } from "../core/types";
-import { reloading } from "../register/officer-input";
+import { reloadAndRethrow } from "../register/officer-input";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import { isUndecided } from "./order";
 
@@ -34,7 +34,7 @@ export function AmendmentList(props: Props) {
                 {meetingText(`amendment.${one.state === "VOTING" ? "ADMITTED" : one.state}`)} ·{" "}
                 <MemberName id={one.moverId} register={register} />
               </p>
-              <MarkedChanges before={baseTextOf(item, one)} after={one.text} />
+              <WordingDiff before={baseTextOf(item, one)} after={one.text} />
               {one.reason && <blockquote dir="auto">{one.reason}</blockquote>}
               <div class="entry-actions">
                 {call && ["ADMITTED", "VOTING", "REJECTED"].includes(one.state) && (
@@ -45,7 +45,7 @@ export function AmendmentList(props: Props) {
                     {text("call")}
                   </ActionButton>
                 )}
-                {isUndecided(one) && one.state !== "VOTING" && <Decisions {...props} amendment={one} />}
+                {isUndecided(one) && one.state !== "VOTING" && <AmendmentDecisionButtons {...props} amendment={one} />}
               </div>
             </div>
           ),
@@ -54,18 +54,18 @@ export function AmendmentList(props: Props) {
   );
 }
 
-function Decisions({ live, item, amendment, call }: Props & { amendment: Amendment }) {
+function AmendmentDecisionButtons({ live, item, amendment, call }: Props & { amendment: Amendment }) {
   const path = { id: live.meeting.id, amendmentId: amendment.id };
   const decide = async (decision: "ADMIT" | "REFUSE" | "ADOPT", reason?: string) => {
     const body = { decision, textHash: amendment.text.hash, ...(reason && { reason }) };
     const request = api.post("/api/v1/meetings/{id}/amendments/{amendmentId}/decision", { path, body });
-    live.apply((await request.catch(reloading(live))).data);
+    live.apply((await request.catch(reloadAndRethrow(live))).data);
   };
   const admit = async () => {
     await decide("ADMIT");
     await call?.(amendment.id);
   };
-  const changes = <MarkedChanges before={baseTextOf(item, amendment)} after={amendment.text} />;
+  const changes = <WordingDiff before={baseTextOf(item, amendment)} after={amendment.text} />;
   const others = item.amendments.filter((one) => one !== amendment && isUndecided(one)).length;
   const adoption = (
     <>

@@ -10,13 +10,13 @@ import { Notice } from "../../../components/page/notice";
 import { Badge } from "../../../components/text/badge";
 import { messages } from "../../../i18n/messages";
 import { AttendanceBar } from "../core/attendance-bar";
-import { ItemOutcome, NotInNotice } from "../core/subject/item-marks";
-import { numberOf, subjectOf } from "../core/subject/subjects";
+import { ItemOutcome, NotInNotice } from "../core/subject/item-badges";
+import { itemNumberOf, subjectOf } from "../core/subject/subjects";
 import type { Floor, Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { type OfficerProps, WithRegister } from "../register/with-register";
 import { AmendmentList } from "./amendment-list";
-import { CalledSubject } from "./called-subject";
+import { ChairSubjectCard } from "./chair-subject-card";
 import { isRunning, isUndecided, lastVoteOn, nextItem } from "./order";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -88,7 +88,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
         </button>
       </div>
       <div class="console">
-        {subject && <CalledSubject key={subject.item.id} {...{ live, register, floor, subject, call }} />}
+        {subject && <ChairSubjectCard key={subject.item.id} {...{ live, register, floor, subject, call }} />}
         <section class="stack tight">
           <h2>{meetingText("tab.member")}</h2>
           <ol class="roll">
@@ -98,7 +98,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
               return (
                 <li key={item.id} aria-current={isCurrent ? "step" : undefined}>
                   <div>
-                    {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
+                    {itemNumberOf(meeting, item)}. <bdi>{item.text.title}</bdi> {!item.inNotice && <NotInNotice />}{" "}
                     {item.amendments.some(isUndecided) && <Badge tone="info">{meetingText("amendment")}</Badge>}
                     <ItemOutcome item={item} floor={floor} />
                   </div>
@@ -119,7 +119,7 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
             (item) =>
               item.id !== subject?.item.id &&
               item.amendments.some(isUndecided) && (
-                <Disclosure key={item.id} title={meetingText("amendment.of", { number: numberOf(meeting, item) })}>
+                <Disclosure key={item.id} title={meetingText("amendment.of", { number: itemNumberOf(meeting, item) })}>
                   {() => <AmendmentList {...{ live, register, item }} />}
                 </Disclosure>
               ),

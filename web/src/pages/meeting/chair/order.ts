@@ -1,6 +1,6 @@
-// The order of business: what can be put to the vote, and what comes next.
+// Decides which votes the chair can open on an agenda item, and which item comes next.
 
-import { countsForNothing, type Subject, standingVoteOn } from "../core/subject/subjects";
+import { decidingVoteOn, isVoidVote, type Subject } from "../core/subject/subjects";
 import type { Amendment, Floor, FloorVote, Item, Meeting, VoteState } from "../core/types";
 
 export type VoteKind = FloorVote["kind"];
@@ -15,8 +15,8 @@ export const isCancelable = (phase: string, mayWait: boolean) =>
 
 /** Whether a subject has been voted on, which fixes its text. Canceled and empty votes do not count. */
 export function isVotedOn(subjectId: string, floor: Floor): boolean {
-  const vote = standingVoteOn(subjectId, floor);
-  return vote !== undefined && !countsForNothing(vote);
+  const vote = decidingVoteOn(subjectId, floor);
+  return vote !== undefined && !isVoidVote(vote);
 }
 
 export function lastVoteOn(subjectId: string, { votes }: Floor): VoteState | undefined {
@@ -57,9 +57,9 @@ export function nextItem({ items }: Meeting, current: Subject | null): Item | un
  * The default exclusions for an item's next vote: those of the latest vote on it or its amendments, or else those in
  * the meeting's notice. Canceling a vote does not lift an exclusion.
  */
-export function nextExcluded({ votes, amendments, excluded }: Item): string[] {
+export function defaultExclusions({ votes, amendments, excluded }: Item): string[] {
   const all = [...votes, ...amendments.flatMap((one) => one.votes)].filter(
-    (vote) => !countsForNothing(vote) || vote.excluded.length > 0,
+    (vote) => !isVoidVote(vote) || vote.excluded.length > 0,
   );
   return all.sort((a, b) => Date.parse(b.openedAt) - Date.parse(a.openedAt))[0]?.excluded ?? excluded;
 }

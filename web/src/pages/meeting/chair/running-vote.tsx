@@ -12,10 +12,10 @@ import { useSecondsLeft } from "../core/clock";
 import type { FloorVote } from "../core/types";
 import { CancelVoteButton } from "../core/vote/cancel-vote-button";
 import { inRegisterOrder } from "../register/register-order";
-import { ShortList } from "../register/short-list";
+import { ShowMoreList } from "../register/show-more-list";
 import { useReloadOnChange } from "../register/use-reload-on-change";
 import { MemberName, type OfficerProps } from "../register/with-register";
-import { closingDoubts } from "./doubts";
+import { closingWarnings } from "./vote-warnings";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
@@ -25,7 +25,7 @@ const LAST_CALL_SECONDS = 30;
 type Props = OfficerProps & { vote: FloorVote; rules: Rules };
 
 /** The buttons that end an open vote or keep it open, and the members who have not voted. */
-export function RunningVote(props: Props) {
+export function RunningVoteControls(props: Props) {
   const { live, vote, rules } = props;
   const [pendingClose, setPendingClose] = useState<{ paper: boolean } | null>(null);
   const path = { id: vote.proposalId };
@@ -35,7 +35,7 @@ export function RunningVote(props: Props) {
     setPendingClose(null);
   };
   const closeOrAsk = async (paper: boolean) =>
-    closingDoubts(vote, rules, paper).length > 0 ? setPendingClose({ paper }) : close({ paper });
+    closingWarnings(vote, rules, paper).length > 0 ? setPendingClose({ paper }) : close({ paper });
   const isNearEnd = useSecondsLeft(vote.endsAt) < 600;
   return (
     <>
@@ -59,13 +59,13 @@ export function RunningVote(props: Props) {
       {vote.closing && hasPaper && <p class="quiet">{text(vote.paper ? "close.with-paper" : "close.without-paper")}</p>}
       {vote.voted < vote.of && <Disclosure title={text("missing")}>{() => <MissingVoters {...props} />}</Disclosure>}
       {pendingClose && (
-        <ClosingQuestion {...props} {...pendingClose} close={close} onClose={() => setPendingClose(null)} />
+        <CloseVoteDialog {...props} {...pendingClose} close={close} onClose={() => setPendingClose(null)} />
       )}
     </>
   );
 }
 
-interface QuestionProps extends Props {
+interface CloseVoteDialogProps extends Props {
   /** Whether tellers count paper ballots after the close. */
   paper: boolean;
   close(body: { paper: boolean }): Promise<unknown>;
@@ -73,8 +73,8 @@ interface QuestionProps extends Props {
 }
 
 /** Asks the chair to confirm a close, and shows the warnings. Updates as ballots arrive. */
-function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionProps) {
-  const doubts = closingDoubts(vote, rules, paper);
+function CloseVoteDialog({ live, vote, rules, paper, close, onClose }: CloseVoteDialogProps) {
+  const warnings = closingWarnings(vote, rules, paper);
   const offersPaper = live.meeting.details.paper && !paper && vote.voted < vote.of;
   const sentences = {
     "no-ballots": text("doubt.no-ballots"),
@@ -85,14 +85,14 @@ function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionP
   return (
     <Dialog title={text("close.question")} onClose={onClose}>
       <p>
-        {doubts.map((one) => sentences[one]).join(" ") || meetingText("turnout", { voted: vote.voted, of: vote.of })}
+        {warnings.map((one) => sentences[one]).join(" ") || meetingText("turnout", { voted: vote.voted, of: vote.of })}
         {offersPaper && ` ${text("doubt.paper")}`}
       </p>
       <div class="row end">
         <button type="button" class="button" onClick={onClose}>
           {text("close.wait")}
         </button>
-        {doubts.includes("no-ballots") && (
+        {warnings.includes("no-ballots") && (
           <CancelVoteButton
             kind=""
             meetingId={live.meeting.id}
@@ -100,8 +100,8 @@ function ClosingQuestion({ live, vote, rules, paper, close, onClose }: QuestionP
             onCanceled={live.applyFloor}
           />
         )}
-        <ActionButton kind={doubts.length > 0 ? "" : "primary"} onPress={() => close({ paper })}>
-          {text(doubts.length > 0 ? "close.anyway" : "close")}
+        <ActionButton kind={warnings.length > 0 ? "" : "primary"} onPress={() => close({ paper })}>
+          {text(warnings.length > 0 ? "close.anyway" : "close")}
         </ActionButton>
         {offersPaper && (
           <ActionButton kind="primary" onPress={() => close({ paper: true })}>
@@ -119,13 +119,13 @@ function MissingVoters({ live, register, vote }: Props) {
   return (
     <Await of={missing} fallback={<Skeleton rows={1} />}>
       {({ memberIds }) => (
-        <ShortList of={inRegisterOrder(memberIds, register)}>
+        <ShowMoreList of={inRegisterOrder(memberIds, register)}>
           {(id) => (
             <li key={id}>
               <MemberName id={id} register={register} />
             </li>
           )}
-        </ShortList>
+        </ShowMoreList>
       )}
     </Await>
   );

@@ -3,7 +3,7 @@ import WithdrawCandidate from "../../proposal/withdraw-candidate";
 import type { FloorVote } from "../core/types";
 
 /** Withdraws a candidate from the open vote. Loads the vote, because a second round has fewer candidates. */
-export default function Withdrawal({ vote, onWithdrawn }: { vote: FloorVote; onWithdrawn(): void }) {
+export default function MeetingCandidateWithdrawal({ vote, onWithdrawn }: { vote: FloorVote; onWithdrawn(): void }) {
   const { data } = useGet("/api/v1/proposals/{id}", { path: { id: vote.proposalId } });
   return (
     data && (

@@ -12,9 +12,9 @@ import { SpaceFilesProvider } from "../../../files/space-files-provider";
 import { type DisplayError, useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { useStore } from "../../../store";
+import { type MeetingPage, officerTabGroups } from "./officer-tab-groups";
 import type { Meeting } from "./types";
 import { type LiveMeeting, useMeeting } from "./use-meeting";
-import { type MeetingPage, workOrder } from "./work-order";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -42,7 +42,7 @@ function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
   const { meeting, space, offices } = loaded.data ?? {};
   const hasOffice = offices?.isOfficer || offices?.isAdmin;
   const isGuest = account.value === null && linkAccess.value === null;
-  const stages = loaded.data && hasOffice && page !== "screen" ? workOrder(loaded.data, page) : [];
+  const stages = loaded.data && hasOffice && page !== "screen" ? officerTabGroups(loaded.data, page) : [];
   const hasTabs = stages.flatMap(({ tabs }) => tabs).length > 1;
   const toSpace = space ? (
     <a href={`/s/${space.slug}/meetings`} dir="auto">
@@ -76,7 +76,7 @@ function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
         title={meeting?.details.title ?? text("title")}
         top={meeting?.origin?.kind === "REHEARSAL" && <RehearsalBanner realId={meeting.origin.meetingId} />}
         above={toSpace}
-        lead={meeting && page !== "member" && <WhenAndWhere details={meeting.details} />}
+        lead={meeting && page !== "member" && <TimeAndPlace details={meeting.details} />}
         narrow={narrow && !hasTabs}
       >
         <Await of={loaded} fallback={<Skeleton rows={3} lines={3} />}>
@@ -98,7 +98,7 @@ function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
 }
 
 /** The meeting's time and place. Not used on the member page, which shows them itself. */
-function WhenAndWhere({ details: { form, startsAt, endsAt, place } }: Pick<Meeting, "details">) {
+function TimeAndPlace({ details: { form, startsAt, endsAt, place } }: Pick<Meeting, "details">) {
   return (
     <>
       {form === "POSTAL" ? text.with("until", { time: <Time at={endsAt} /> }) : <Time at={startsAt} />}

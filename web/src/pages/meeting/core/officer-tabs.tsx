@@ -2,14 +2,14 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { language } from "../../../i18n/language";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
-import type { MeetingPage, WorkStage } from "./work-order";
+import type { MeetingPage, OfficerTabGroup } from "./officer-tab-groups";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const meetingText = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 interface Props {
   id: string;
-  stages: readonly WorkStage[];
+  stages: readonly OfficerTabGroup[];
   current: MeetingPage;
 }
 

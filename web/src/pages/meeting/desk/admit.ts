@@ -7,7 +7,7 @@ import type { RegisterEntry } from "../register/use-register";
 export const lacksName = ({ invited, name }: RegisterEntry) => invited && name.endsWith("@…");
 
 /** Returns the person's member id. Admits an invitee to the space first; that request is idempotent. */
-export async function memberIdOf(
+export async function admitIfInvitee(
   meeting: Meeting,
   { id, invited }: Pick<RegisterEntry, "id" | "invited">,
   name?: string,

@@ -1,6 +1,6 @@
 // Sorts the check-in list by last name, and finds people by name or member number.
 import { language } from "../../../i18n/language";
-import { type Named, searchIn } from "../register/people-search";
+import { createPeopleSearch, type SearchablePerson } from "../register/people-search";
 
 /** The part before a comma, or else the last word. Remarks in brackets, such as a handle, do not count. */
 function lastNameOf(name: string): string {
@@ -9,9 +9,9 @@ function lastNameOf(name: string): string {
 }
 
 /** Returns the search function. An exact match of the member number comes first. */
-export function deskSearch<T extends Named>(people: readonly T[]): (typed: string) => T[] {
+export function deskSearch<T extends SearchablePerson>(people: readonly T[]): (typed: string) => T[] {
   const { compare } = new Intl.Collator(language(), { numeric: true });
-  const search = searchIn(
+  const search = createPeopleSearch(
     people
       .map((person) => ({ person, lastName: lastNameOf(person.name) }))
       .sort((one, other) => compare(one.lastName, other.lastName) || compare(one.person.name, other.person.name))

@@ -17,19 +17,19 @@ import { AttendanceBar } from "../core/attendance-bar";
 import { serverNow } from "../core/clock";
 import type { LiveMeeting } from "../core/use-meeting";
 import { requireTime } from "../register/officer-input";
-import { ShortList } from "../register/short-list";
+import { ShowMoreList } from "../register/show-more-list";
 import { useSpaceZone } from "../register/use-space-zone";
 import { type OfficerProps, WithRegister } from "../register/with-register";
+import { AttendanceJournal } from "./attendance-journal";
+import { type AttendanceStatus, attendanceLookup, type Desk, PRESENCE_STATES } from "./attendance-status";
+import { confirmEarlyCheckIn } from "./confirmations";
 import { deskSearch } from "./desk-order";
 import { DeskRow } from "./desk-row";
-import { acceptedTime, isRehearsal, presetTime } from "./desk-times";
-import { FormerGivers } from "./former-givers";
-import { GuestButton } from "./guest-button";
-import { JournalLines } from "./journal-lines";
-import { mayCheckIn } from "./questions";
-import { type Desk, type Standing, standingsOf, WHEREABOUTS } from "./standings";
+import { acceptedTime, defaultBackdatedTime, isRehearsal } from "./desk-times";
+import { FormerMemberProxies } from "./former-member-proxies";
+import { AddGuestButton } from "./guest-button";
+import { UnconfirmedEntries } from "./unconfirmed-entries";
 import { useDesk } from "./use-desk";
-import { WaitingEntries } from "./waiting-entries";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
@@ -60,16 +60,17 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
   const { id, state, details } = live.meeting;
   const { zone, hint } = useSpaceZone(live);
   const [typed, setTyped] = useState("");
-  const [filter, setFilter] = useState<Standing["where"] | "waits" | "">("");
+  const [filter, setFilter] = useState<AttendanceStatus["presence"] | "waits" | "">("");
   const [heldAt, setHeldAt] = useState<string | null>(null);
-  const standingOf = useMemo(() => standingsOf(desk), [desk]);
+  const statusOf = useMemo(() => attendanceLookup(desk), [desk]);
   const search = useMemo(() => deskSearch(register.people), [register]);
   const found = useMemo(
     () =>
       search(typed).filter(
-        ({ id }) => !filter || (filter === "waits" ? standingOf(id).waits : standingOf(id).where === filter),
+        ({ id }) =>
+          !filter || (filter === "waits" ? statusOf(id).awaitsConfirmation : statusOf(id).presence === filter),
       ),
-    [search, typed, filter, standingOf],
+    [search, typed, filter, statusOf],
   );
   const ownWaiting = desk.proxies.filter(({ confirmed, enteredBy }) => !confirmed && enteredBy === account.value?.id);
   // Ids missing from the register: another desk has added a member, or an invitee has accepted.
@@ -90,18 +91,18 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
     ? state === "NOTICED" && Date.parse(details.startsAt) > serverNow()
     : state === "NOTICED" || state === "ENDED";
   const canWrite = acceptsEntries && live.offices.isOfficer;
-  const isAfterwards = heldAt !== null || state === "ENDED";
-  const shownTime = heldAt ?? toZonedInput(presetTime(live.meeting, serverNow()), zone);
+  const isBackdated = heldAt !== null || state === "ENDED";
+  const shownTime = heldAt ?? toZonedInput(defaultBackdatedTime(live.meeting, serverNow()), zone);
   const showNewMember = (name?: string) => {
     setTyped(name ?? typed);
     onNewMember();
   };
   const enter = async (line: Schemas["JournalRequest"]) => {
-    const time = isAfterwards && acceptedTime(live.meeting, requireTime("heldAt", shownTime, zone));
+    const time = isBackdated && acceptedTime(live.meeting, requireTime("heldAt", shownTime, zone));
     const body = { ...line, ...(time && { heldAt: time, mayWait: true }) };
     const { data } = await api.post("/api/v1/meetings/{id}/floor/journal", { path: { id }, body });
     onChange(data);
-    if (isAfterwards) {
+    if (isBackdated) {
       const waits = data.corrections.some(
         ({ number, memberId }) => number > desk.journal && memberId === line.memberId,
       );
@@ -115,7 +116,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
       {!acceptsEntries && state === "NOTICED" && details.paper && details.proxyLimit !== 0 && (
         <p>{text("desk.late-proxy")}</p>
       )}
-      {canWrite && isAfterwards && (
+      {canWrite && isBackdated && (
         <Notice
           icon="clock"
           remedy={
@@ -137,7 +138,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
           />
         </Notice>
       )}
-      {canWrite && <WaitingEntries {...{ live, register, desk, onChange }} />}
+      {canWrite && <UnconfirmedEntries {...{ live, register, desk, onChange }} />}
       <div class="desk-search">
         <Field
           name="q"
@@ -151,7 +152,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
         {(!isPostal || ownWaiting.length > 0 || filter) && (
           <FilterSelect label={text("attendance")} value={filter} onChange={setFilter}>
             <option value="">{text("all")}</option>
-            {!isPostal && <Options of={WHEREABOUTS} label={(where) => text(where)} />}
+            {!isPostal && <Options of={PRESENCE_STATES} label={(where) => text(where)} />}
             <option value="waits">{deskText("waits")}</option>
           </FilterSelect>
         )}
@@ -172,22 +173,22 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
         </p>
       )}
       {found.length === 0 && <p role="status">{text("not-found")}</p>}
-      <ShortList of={found}>
+      <ShowMoreList of={found}>
         {(person) => (
           <DeskRow
             key={person.id}
-            {...{ live, register, person, canWrite, isAfterwards, enter, desk, onChange }}
-            mayCheckIn={() => mayCheckIn(live, zone)}
+            {...{ live, register, person, canWrite, isBackdated, enter, desk, onChange }}
+            mayCheckIn={() => confirmEarlyCheckIn(live, zone)}
             onNewMember={showNewMember}
-            standing={standingOf(person.id)}
+            status={statusOf(person.id)}
           />
         )}
-      </ShortList>
-      {canWrite && <FormerGivers {...{ desk, register, enter }} />}
+      </ShowMoreList>
+      {canWrite && <FormerMemberProxies {...{ desk, register, enter }} />}
       {canWrite && (
         <div class="row">
-          {live.offices.isAdmin && !isRehearsal(live.meeting) && <GuestButton live={live} onAdded={showNewMember} />}
-          {!isPostal && !isAfterwards && (
+          {live.offices.isAdmin && !isRehearsal(live.meeting) && <AddGuestButton live={live} onAdded={showNewMember} />}
+          {!isPostal && !isBackdated && (
             <button
               type="button"
               class="button small"
@@ -204,7 +205,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
       {desk.journal > 0 && (
         <Disclosure title={text("journal")}>
           {() => (
-            <JournalLines
+            <AttendanceJournal
               {...{ live, register, desk, canWrite, onChange }}
               only={typed ? new Set(found.map(({ id }) => id)) : null}
             />

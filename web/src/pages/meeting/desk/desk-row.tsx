@@ -4,15 +4,15 @@ import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { formatWeight, unitWeight } from "../../../i18n/weights";
 import { MemberName } from "../register/with-register";
+import type { Desk } from "./attendance-status";
+import { CheckInButtons, type CheckInProps } from "./check-in-buttons";
 import { isRehearsal } from "./desk-times";
-import { MemberButtons, type MemberProps } from "./member-buttons";
-import type { Desk } from "./standings";
 import { UndoButton } from "./undo-button";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
 
-interface Props extends MemberProps {
+interface Props extends CheckInProps {
   desk: Desk;
   canWrite: boolean;
   onChange(desk: Desk): void;
@@ -20,8 +20,8 @@ interface Props extends MemberProps {
 
 /** One member or invitee in the check-in list, with their attendance, proxies and buttons. */
 export function DeskRow(props: Props) {
-  const { live, register, person, desk, canWrite, onChange, standing } = props;
-  const { where, given, holds, waits } = standing;
+  const { live, register, person, desk, canWrite, onChange, status } = props;
+  const { presence, given, holds, awaitsConfirmation } = status;
   const isInviteeInRehearsal = person.invited && isRehearsal(live.meeting);
   const lastEntry = desk.recent.find(({ memberId }) => memberId === person.id);
   const facts = [
@@ -35,8 +35,8 @@ export function DeskRow(props: Props) {
         <strong>
           <bdi>{person.name}</bdi>
         </strong>{" "}
-        {where !== "absent" && <Badge tone={where === "present" ? "good" : "info"}>{text(where)}</Badge>}{" "}
-        {waits && <Badge tone="accent">{deskText("waits")}</Badge>}
+        {presence !== "absent" && <Badge tone={presence === "present" ? "good" : "info"}>{text(presence)}</Badge>}{" "}
+        {awaitsConfirmation && <Badge tone="accent">{deskText("waits")}</Badge>}
         {person.invited && <Badge>{text("invited")}</Badge>}
         <div class="quiet small">
           {facts.length > 0 && <p>{facts.join(" · ")}</p>}
@@ -56,7 +56,7 @@ export function DeskRow(props: Props) {
           <UndoButton key={lastEntry.number} {...{ live, register, desk, onChange }} entry={lastEntry} />
         )}
       </div>
-      {canWrite && !isInviteeInRehearsal && <MemberButtons {...props} />}
+      {canWrite && !isInviteeInRehearsal && <CheckInButtons {...props} />}
     </li>
   );
 }

@@ -9,7 +9,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
 /** Adds an outsider as a member without weight, so that they can hold proxies. */
-export function GuestButton({ live, onAdded }: { live: LiveMeeting; onAdded(name: string): void }) {
+export function AddGuestButton({ live, onAdded }: { live: LiveMeeting; onAdded(name: string): void }) {
   const keyOf = useIdempotencyKey();
   const add = async ({ name = "" }: FormValues) => {
     await api.post("/api/v1/spaces/{idOrSlug}/addressless-members", {

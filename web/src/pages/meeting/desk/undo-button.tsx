@@ -3,8 +3,8 @@ import { ActionButton } from "../../../components/form/action-button";
 import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
 import type { OfficerProps } from "../register/with-register";
-import { refusalOf } from "./refusals";
-import type { Desk } from "./standings";
+import type { Desk } from "./attendance-status";
+import { describeDeskRefusal } from "./refusals";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 const deskText = messages<typeof import("../../../i18n/meeting-desk.en.json")>("meeting-desk");
@@ -38,7 +38,7 @@ export function UndoButton({ live, register, entry: { number, kind, memberId, di
       kind="small undo"
       ariaLabel={text("for-person", { action: label, name: register.nameOf(memberId) })}
       onPress={undo}
-      errorText={(problem) => refusalOf(problem, "undo")}
+      errorText={(problem) => describeDeskRefusal(problem, "undo")}
     >
       {label}
     </ActionButton>

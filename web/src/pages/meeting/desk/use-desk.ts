@@ -3,7 +3,7 @@ import { useGet } from "../../../api/queries";
 import { usePolling } from "../../../components/loading/use-polling";
 import type { Loaded } from "../../../loaded";
 import type { LiveMeeting } from "../core/use-meeting";
-import { type Desk, newerDesk } from "./standings";
+import { type Desk, newerDesk } from "./attendance-status";
 
 /** Loads the check-in desk's state, and reloads it when the attendance log (`journal`, its length) has grown. */
 export function useDesk({ meeting: { id }, floor }: LiveMeeting): Loaded<Desk> & { apply(desk: Desk): void } {

@@ -6,16 +6,16 @@ import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
 import { useVoter } from "../../proposal/vote/voter-context";
-import { NotInNotice, OutcomeBadge } from "../core/subject/item-marks";
-import { countsForNothing, hasOwnOptions, numberOf, standingVoteOn, winnersOf } from "../core/subject/subjects";
+import { NotInNotice, OutcomeBadge } from "../core/subject/item-badges";
+import { decidingVoteOn, hasOwnOptions, isVoidVote, itemNumberOf, winnersOf } from "../core/subject/subjects";
 import type { Floor, Item, Meeting, VoteState } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { VoteResult } from "../core/vote/vote-result";
 import { Amendments } from "./amendments";
-import { CancelReason } from "./endings";
 import { ItemContent } from "./item-content";
+import type { MeetingMember } from "./meeting-member";
 import { exclusionSentences, Sentences, termsOf } from "./representation";
-import type { Seat } from "./seat";
+import { CancelReason } from "./vote-outcomes";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -25,7 +25,7 @@ const ItemRules = lazy(() => import("./item-rules"), ["rules"], null, "at-once")
 interface Props {
   live: LiveMeeting;
   floor: Floor;
-  seat: Seat | null;
+  member: MeetingMember | null;
 }
 
 /**
@@ -44,19 +44,19 @@ export function Agenda({ without, ...props }: Props & { without: string[] }) {
   );
 }
 
-function AgendaItem({ live, floor, seat, item }: Props & { item: Item }) {
+function AgendaItem({ live, floor, member, item }: Props & { item: Item }) {
   const { meeting } = live;
   const { voting } = item;
   const votes = floor.votes.filter(({ itemId }) => itemId === item.id);
-  const last = standingVoteOn(item.id, floor);
-  const isUndecided = !last || countsForNothing(last);
+  const last = decidingVoteOn(item.id, floor);
+  const isUndecided = !last || isVoidVote(last);
   const winners = hasOwnOptions(item) ? winnersOf(item) : [];
   const isCorrected = meeting.steps.some(({ correction }) => correction?.itemIds.includes(item.id));
   const hasAmendments = item.amendments.some(({ state }) => state !== "WITHDRAWN");
   const title = (
     <span class="agenda-title">
       <span>
-        {numberOf(meeting, item)}. <bdi>{item.text.title}</bdi>
+        {itemNumberOf(meeting, item)}. <bdi>{item.text.title}</bdi>
       </span>
       {!item.inNotice && <NotInNotice />}
       {isCorrected && !last && <Badge tone="accent">{text("corrected.item")}</Badge>}
@@ -82,13 +82,13 @@ function AgendaItem({ live, floor, seat, item }: Props & { item: Item }) {
           {() => (
             <>
               <ItemContent item={item} floor={floor} />
-              {seat && voting && <Sentences of={exclusionSentences(seat, termsOf(item, floor))} />}
+              {member && voting && <Sentences of={exclusionSentences(member, termsOf(item, floor))} />}
               {voting && isUndecided && (
                 <Disclosure title={text("rules")}>{() => <ItemRules voting={voting} scale={live.scale} />}</Disclosure>
               )}
-              <Amendments live={live} item={item} seat={seat} />
+              <Amendments live={live} item={item} member={member} />
               {votes.map((vote) => (
-                <EndedVote key={vote.proposalId} meeting={meeting} seat={seat} vote={vote} />
+                <EndedVote key={vote.proposalId} meeting={meeting} member={member} vote={vote} />
               ))}
             </>
           )}
@@ -98,7 +98,13 @@ function AgendaItem({ live, floor, seat, item }: Props & { item: Item }) {
   );
 }
 
-function EndedVote({ meeting, seat, vote }: { meeting: Meeting; seat: Seat | null; vote: VoteState }) {
+interface EndedVoteProps {
+  meeting: Meeting;
+  member: MeetingMember | null;
+  vote: VoteState;
+}
+
+function EndedVote({ meeting, member, vote }: EndedVoteProps) {
   const { proposalId, phase, amendmentId, noBallots } = vote;
   const { hasOnlyLink } = useVoter();
   return phase === "PENDING" || phase === "ACTIVE" ? null : (
@@ -112,7 +118,7 @@ function EndedVote({ meeting, seat, vote }: { meeting: Meeting; seat: Seat | nul
         <VoteResult id={proposalId} />
       )}
       <CancelReason meeting={meeting} vote={vote} />
-      {seat && !countsForNothing(vote) && <OwnBallot key={phase} id={proposalId} holds={seat.holds} />}
+      {member && !isVoidVote(vote) && <OwnBallot key={phase} id={proposalId} holds={member.holds} />}
       {!hasOnlyLink && <a href={`/p/${proposalId}`}>{text("to-vote")}</a>}
     </div>
   );

@@ -2,23 +2,29 @@ import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";
 import { messages } from "../../../i18n/messages";
 import { AmendmentButton } from "../core/subject/amendment-button";
-import { MarkedChanges } from "../core/subject/marked-changes";
-import { baseTextOf, countsForNothing } from "../core/subject/subjects";
+import { baseTextOf, isVoidVote } from "../core/subject/subjects";
+import { WordingDiff } from "../core/subject/wording-diff";
 import type { Amendment, Item } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import type { Seat } from "./seat";
+import type { MeetingMember } from "./meeting-member";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
 const UNDECIDED: Amendment["state"][] = ["PROPOSED", "ADMITTED", "OUTDATED"];
 
+interface Props {
+  live: LiveMeeting;
+  item: Item;
+  member: MeetingMember | null;
+}
+
 /** Lists an item's amendments for members, with buttons to propose, reword and withdraw one. */
-export function Amendments({ live, item, seat }: { live: LiveMeeting; item: Item; seat: Seat | null }) {
+export function Amendments({ live, item, member }: Props) {
   const { meeting, floor } = live;
   const hasVote = (subjectId: string) =>
-    floor?.votes.some((one) => (one.amendmentId ?? one.itemId) === subjectId && !countsForNothing(one));
+    floor?.votes.some((one) => (one.amendmentId ?? one.itemId) === subjectId && !isVoidVote(one));
   const mayAmend =
-    seat !== null &&
+    member !== null &&
     item.voting !== null &&
     floor?.state === "NOTICED" &&
     meeting.details.form !== "POSTAL" &&
@@ -34,9 +40,9 @@ export function Amendments({ live, item, seat }: { live: LiveMeeting; item: Item
           one.state !== "WITHDRAWN" && (
             <div key={one.id} class="ballot-paper">
               <p class="quiet small">{text(`amendment.${one.state === "VOTING" ? "ADMITTED" : one.state}`)}</p>
-              <MarkedChanges before={baseTextOf(item, one)} after={one.text} />
+              <WordingDiff before={baseTextOf(item, one)} after={one.text} />
               {one.reason && <blockquote dir="auto">{one.reason}</blockquote>}
-              {mayAmend && one.moverId === seat.id && UNDECIDED.includes(one.state) && !hasVote(one.id) && (
+              {mayAmend && one.moverId === member.id && UNDECIDED.includes(one.state) && !hasVote(one.id) && (
                 <div class="row">
                   <AmendmentButton live={live} item={item} amendment={one} />
                   <ActionButton kind="small" onPress={() => withdraw(one.id)}>

@@ -5,19 +5,19 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Disclosure } from "../../../components/page/disclosure";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
-import { OutcomeBadge } from "../core/subject/item-marks";
+import { OutcomeBadge } from "../core/subject/item-badges";
 import { ItemText } from "../core/subject/item-text";
 import { SubjectHeading, SubjectText } from "../core/subject/subject-view";
-import { countsForNothing, proposalOf, subjectOf } from "../core/subject/subjects";
+import { isVoidVote, proposalOf, subjectOf } from "../core/subject/subjects";
 import type { Floor, FloorVote } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { VoteProgress } from "../core/vote/vote-progress";
 import { VoteResult } from "../core/vote/vote-result";
 import { Amendments } from "./amendments";
-import { CancelReason, randomDelay } from "./endings";
 import { ItemContent } from "./item-content";
+import { currentVoteTerms, type MeetingMember, noBallotReason } from "./meeting-member";
 import { exclusionSentences, Sentences } from "./representation";
-import { calledTerms, obstacleOf, type Seat } from "./seat";
+import { CancelReason, randomDelay } from "./vote-outcomes";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -26,15 +26,21 @@ const HallBallot = lazy(() => import("../ballot/hall-ballot"), ["ballot", "vote"
 /** A text with more characters is folded during its vote, to keep the ballot in view. */
 const LONG_TEXT_CHARS = 240;
 
+interface Props {
+  live: LiveMeeting;
+  floor: Floor;
+  member: MeetingMember | null;
+}
+
 /** Shows members the item or amendment that the chair has called, with its ballot and its result. */
-export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor: Floor; seat: Seat | null }) {
+export function CurrentSubject({ live, floor, member }: Props) {
   const { vote } = floor;
   const subject = subjectOf(live.meeting, floor.subjectId);
   const proposal = vote && proposalOf(live.meeting, vote);
   const openId = vote?.phase === "ACTIVE" ? vote.proposalId : null;
-  const terms = calledTerms(live.meeting, floor);
-  const obstacle = seat && openId && obstacleOf(seat, terms);
-  const ballot = seat && openId && !obstacle ? proposal : null;
+  const terms = currentVoteTerms(live.meeting, floor);
+  const obstacle = member && openId && noBallotReason(member, terms);
+  const ballot = member && openId && !obstacle ? proposal : null;
   const section = useRef<HTMLElement>(null);
   const ballotId = ballot?.id;
   useEffect(() => {
@@ -57,18 +63,18 @@ export function CurrentSubject({ live, floor, seat }: { live: LiveMeeting; floor
       )}
       {vote && <VoteProgress vote={vote} />}
       {vote && <CancelReason meeting={live.meeting} vote={vote} />}
-      {seat && <Sentences of={exclusionSentences(seat, terms)} />}
+      {member && <Sentences of={exclusionSentences(member, terms)} />}
       {obstacle === "no-vote" && <p>{text(obstacle)}</p>}
-      {seat && <HallBallot proposal={ballot} seat={seat} terms={terms} totals={floor.attendance} />}
-      {vote?.phase === "TALLYING" && proposal?.rules?.secret && seat && (
+      {member && <HallBallot proposal={ballot} member={member} terms={terms} totals={floor.attendance} />}
+      {vote?.phase === "TALLYING" && proposal?.rules?.secret && member && (
         <a href={`/p/${vote.proposalId}#open-result`}>{text("trustees")}</a>
       )}
       {vote?.noBallots && <p>{text("no-ballots")}</p>}
       {vote?.phase === "CLOSED" && !vote.noBallots && proposal && (
-        <SpreadResult key={`result ${proposal.id}`} vote={vote} proposal={proposal} />
+        <DelayedResult key={`result ${proposal.id}`} vote={vote} proposal={proposal} />
       )}
-      {subject && !subject.amendment && (!vote || countsForNothing(vote)) && (
-        <Amendments key={subject.id} live={live} item={subject.item} seat={seat} />
+      {subject && !subject.amendment && (!vote || isVoidVote(vote)) && (
+        <Amendments key={subject.id} live={live} item={subject.item} member={member} />
       )}
     </section>
   );
@@ -80,7 +86,7 @@ function FoldedText({ body }: { body: string }) {
 }
 
 /** Shows the outcome from the stream at once. Loads the numbers after a random delay, to spread the load. */
-function SpreadResult({ vote, proposal }: { vote: FloorVote; proposal: BallotProposal }) {
+function DelayedResult({ vote, proposal }: { vote: FloorVote; proposal: BallotProposal }) {
   const [isDue, setDue] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setDue(true), randomDelay(vote.of));

@@ -13,15 +13,15 @@ import { OutboxNotice } from "../ballot/outbox-notice";
 import { proposalOf, subjectOf } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { preloadCode } from "../core/vote/preload";
+import { preloadVotingCode } from "../core/vote/preload";
 import { Agenda } from "./agenda";
 import { CurrentSubject } from "./current-subject";
-import { useEndings } from "./endings";
 import { MeetingFacts } from "./meeting-facts";
+import { useMeetingMember } from "./meeting-member";
 import { Presence } from "./presence";
 import { Proxies } from "./proxies";
 import { termsOf } from "./representation";
-import { useSeat } from "./seat";
+import { useReloadForOutcomes } from "./vote-outcomes";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
@@ -46,27 +46,27 @@ export default function MemberView({ live, floor, link }: Props) {
   const { meeting } = live;
   const person = link?.voter ?? account.value;
   const voter = { id: person?.id ?? null, space: link?.space ?? live.space, hasOnlyLink: link !== null };
-  const seat = useSeat(floor, link?.readOnly ? null : voter.id, voter.hasOnlyLink);
+  const member = useMeetingMember(floor, link?.readOnly ? null : voter.id, voter.hasOnlyLink);
   const files = useContext(FileAccessContext);
-  useEffect(() => preloadCode(meeting), [meeting]);
-  useEndings(live, floor);
+  useEffect(() => preloadVotingCode(meeting), [meeting]);
+  useReloadForOutcomes(live, floor);
 
   const isPostal = meeting.details.form === "POSTAL";
   const isOngoing = floor.state === "NOTICED";
   const isCalled = isOngoing && floor.subjectId !== null;
-  const openPostalVotes = floor.votes.filter(({ phase }) => isPostal && seat && phase === "ACTIVE");
+  const openPostalVotes = floor.votes.filter(({ phase }) => isPostal && member && phase === "ACTIVE");
   const onBallot = openPostalVotes.flatMap((vote) => {
     const [proposal, subject] = [proposalOf(meeting, vote), subjectOf(meeting, vote.itemId)];
     return proposal && subject ? { proposal, number: subject.number, terms: termsOf(subject.item, floor) } : [];
   });
   const facts = <MeetingFacts live={live} state={floor.state} />;
   return (
-    <VoterContext.Provider value={{ ...voter, holder: seat?.proxy }}>
+    <VoterContext.Provider value={{ ...voter, holder: member?.proxy }}>
       <FileAccessContext.Provider
         value={link === null ? files : link.space.visibility === "PRIVATE" ? SIGNED_FILE_ACCESS : PUBLIC_FILE_ACCESS}
       >
         <div class="stack member-view">
-          {seat && <OutboxNotice live={live} seat={seat} />}
+          {member && <OutboxNotice live={live} member={member} />}
           {!isCalled && facts}
           {isOngoing && person === null && (
             <p class="row">
@@ -74,11 +74,11 @@ export default function MemberView({ live, floor, link }: Props) {
               <a href="/code">{text("code")}</a>
             </p>
           )}
-          {isOngoing && seat && <Presence live={live} seat={seat} name={person?.displayName ?? ""} />}
-          {isOngoing && !isPostal && <CurrentSubject live={live} floor={floor} seat={seat} />}
-          {isOngoing && seat && <Proxies live={live} floor={floor} seat={seat} />}
-          {seat && onBallot.length > 0 && <PostalBallots votes={onBallot} seat={seat} />}
-          <Agenda live={live} floor={floor} seat={seat} without={openPostalVotes.map(({ itemId }) => itemId)} />
+          {isOngoing && member && <Presence live={live} member={member} name={person?.displayName ?? ""} />}
+          {isOngoing && !isPostal && <CurrentSubject live={live} floor={floor} member={member} />}
+          {isOngoing && member && <Proxies live={live} floor={floor} member={member} />}
+          {member && onBallot.length > 0 && <PostalBallots votes={onBallot} member={member} />}
+          <Agenda live={live} floor={floor} member={member} without={openPostalVotes.map(({ itemId }) => itemId)} />
           {isCalled && facts}
         </div>
       </FileAccessContext.Provider>

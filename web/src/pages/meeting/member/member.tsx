@@ -13,14 +13,16 @@ export default function MemberPage({ params: { id = "" } }: PageProps) {
     <MeetingLinkGate meetingId={id}>
       {(link) => (
         <MeetingFrame id={id} page="member" spaceName={link?.space.name} narrow>
-          {(live) => (live.floor ? <MemberView live={live} floor={live.floor} link={link} /> : <ToDraft id={id} />)}
+          {(live) =>
+            live.floor ? <MemberView live={live} floor={live.floor} link={link} /> : <RedirectToDraft id={id} />
+          }
         </MeetingFrame>
       )}
     </MeetingLinkGate>
   );
 }
 
-function ToDraft({ id }: { id: string }) {
+function RedirectToDraft({ id }: { id: string }) {
   useEffect(() => void navigate(`/m/${id}/edit`, { replace: true }), [id]);
   return null;
 }

@@ -8,12 +8,18 @@ import { ErrorNotice } from "../../../components/loading/error-notice";
 import { confirm, Dialog } from "../../../components/overlay/dialog";
 import { messages } from "../../../i18n/messages";
 import type { Meeting } from "../core/types";
-import type { Seat } from "./seat";
+import type { MeetingMember } from "./meeting-member";
 
 const text = messages<typeof import("../../../i18n/meeting.en.json")>("meeting");
 
+interface Props {
+  meeting: Meeting;
+  member: MeetingMember;
+  onClose(): void;
+}
+
 /** Finds a member by name, and gives them the proxy for this meeting. */
-export function ProxyDialog({ meeting, seat, onClose }: { meeting: Meeting; seat: Seat; onClose(): void }) {
+export function ProxyDialog({ meeting, member, onClose }: Props) {
   const [q, setQ] = useState("");
   const found = usePreviousWhileLoading(
     useGet(q ? "/api/v1/spaces/{idOrSlug}/members" : null, {
@@ -21,17 +27,17 @@ export function ProxyDialog({ meeting, seat, onClose }: { meeting: Meeting; seat
       query: { q, limit: 10 },
     }),
   );
-  const others = found.data?.items.filter(({ userId }) => userId !== seat.id);
+  const others = found.data?.items.filter(({ userId }) => userId !== member.id);
   const give = async (holderId: string, name: string) => {
     const body = (
       <>
         <p>{text("proxy.ask.hint", { name })}</p>
-        {seat.present && <p>{text("proxy.leaves")}</p>}
+        {member.present && <p>{text("proxy.leaves")}</p>}
       </>
     );
     if (await confirm({ title: text("proxy.ask", { name }), body, action: text("proxy.give") })) {
       const path = { id: meeting.id };
-      seat.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path, body: { holderId } }));
+      member.apply(await api.put("/api/v1/meetings/{id}/floor/me/proxy", { path, body: { holderId } }));
       onClose();
     }
   };

@@ -30,7 +30,7 @@ const isCounted = (terms: VoteTerms, ...people: string[]) =>
   allowsProxies(terms) && !people.some((id) => terms.excluded.includes(id));
 
 /** The members whose weight this member casts in a vote with these terms. */
-export function giversOf({ id, holds }: Member, terms: VoteTerms): Giver[] {
+export function countedGiversOf({ id, holds }: Member, terms: VoteTerms): Giver[] {
   return holds.filter((giver) => giver.confirmed && isCounted(terms, id, giver.id));
 }
 
@@ -64,12 +64,10 @@ export function exclusionSentences({ id, holds, proxy }: Member, terms: VoteTerm
 export function proxySentences(member: Member, scale: WeightScale, terms = NO_TERMS, hasBallot = false): string[] {
   const listed = (key: "proxy.held" | "proxy.held.waits", givers: readonly Giver[]) =>
     givers.length === 0 ? [] : [text(key, { names: formatList(givers.map((one) => giverName(one, scale, terms))) })];
+  const unconfirmed = member.holds.filter(({ confirmed }) => !confirmed);
   return [
-    ...listed("proxy.held", hasBallot ? [] : giversOf(member, terms)),
-    ...listed(
-      "proxy.held.waits",
-      member.holds.filter(({ confirmed }) => !confirmed),
-    ),
+    ...listed("proxy.held", hasBallot ? [] : countedGiversOf(member, terms)),
+    ...listed("proxy.held.waits", unconfirmed),
     ...givenSentence(member, terms),
   ];
 }
@@ -83,7 +81,6 @@ function givenSentence({ id, proxy, uncounted }: Member, terms: VoteTerms): stri
   return cause ? [text(`proxy.${cause}`, { name })] : proxy ? [text("proxy.given", { name })] : [];
 }
 
-/** A paragraph for each sentence. */
 export function Sentences({ of }: { of: readonly string[] }) {
   return (
     <>

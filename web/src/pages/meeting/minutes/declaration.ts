@@ -1,7 +1,7 @@
 // Proposes the sentence with which the chair declares a result. The form and the minutes have the same one.
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
-import { countsForNothing } from "../core/subject/subjects";
+import { isVoidVote } from "../core/subject/subjects";
 import type { Item } from "../core/types";
 import type { LabelledVote } from "./vote-labels";
 
@@ -10,7 +10,7 @@ const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("m
 /** The suggested declaration. Empty if the vote has no result or was repeated. */
 export function proposedDeclaration({ voting }: Item, { vote, amendment, isRepeated }: LabelledVote): string {
   const { outcome, winners, secondRound } = vote;
-  if (outcome === null || countsForNothing(vote) || isRepeated) {
+  if (outcome === null || isVoidVote(vote) || isRepeated) {
     return "";
   }
   const isMotion = voting?.system === "basic" || voting?.system === "optimistic";

@@ -18,7 +18,7 @@ import type { LiveMeeting } from "../core/use-meeting";
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
 const AuditorLink = lazy(() => import("../../proposal/audit/links/auditor-link"), ["auditor"], null, "at-once");
-const Writing = lazy(() => import("./notes/writing"), [], <Skeleton rows={3} lines={3} />, "at-once");
+const MinutesEditor = lazy(() => import("./notes/minutes-editor"), [], <Skeleton rows={3} lines={3} />, "at-once");
 
 export default function MeetingMinutesPage({ params: { id = "" } }: PageProps) {
   return (
@@ -70,7 +70,7 @@ function Minutes({ live, hasOnlyLink }: Props) {
         </Notice>
       )}
       {!isFinished && !canWrite && <p>{text("who")}</p>}
-      {canWrite ? <Writing live={live}>{files}</Writing> : files}
+      {canWrite ? <MinutesEditor live={live}>{files}</MinutesEditor> : files}
       {hasArchive && (
         <>
           <div class="row">

@@ -1,13 +1,13 @@
 // Computes how many days' notice a meeting had, and the minutes' sentence that it was duly called.
 import { messages } from "../../../i18n/messages";
-import { countsForNothing } from "../core/subject/subjects";
+import { isVoidVote } from "../core/subject/subjects";
 import type { Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
 const DAY_MS = 86_400_000;
 /** The usual notice period. The notice form warns below the same number of days. */
-export const USUAL_DAYS = 21;
+export const USUAL_NOTICE_DAYS = 21;
 
 /** The notice and each correction, with the date that it announces (`due`) and the days of notice until then. */
 export function sentNotices({ details, steps, noticedEndsAt, origin }: Meeting) {
@@ -38,8 +38,6 @@ export function proposedNotes(meeting: Meeting): string {
   const start = Date.parse(meeting.details.startsAt);
   const isEarly =
     meeting.details.form !== "POSTAL" &&
-    meeting.items.some(({ votes }) =>
-      votes.some((vote) => !countsForNothing(vote) && Date.parse(vote.openedAt) < start),
-    );
-  return last && last.days >= USUAL_DAYS && !isEarly ? text("called.duly") : "";
+    meeting.items.some(({ votes }) => votes.some((vote) => !isVoidVote(vote) && Date.parse(vote.openedAt) < start));
+  return last && last.days >= USUAL_NOTICE_DAYS && !isEarly ? text("called.duly") : "";
 }

@@ -7,7 +7,7 @@ import { canHash } from "../../../crypto/sha256";
 import { language } from "../../../i18n/language";
 import { loadMessages, messages } from "../../../i18n/messages";
 import type { DecidedVote } from "../../minutes/minutes-document";
-import { contextOf, loadResult, MINUTES_AREAS, saveDocument } from "../../minutes/save-minutes";
+import { loadMinutesContext, loadResult, MINUTES_AREAS, saveDocument } from "../../minutes/save-minutes";
 import type { Meeting } from "../core/types";
 import { meetingDocuments } from "./document/meeting-document";
 
@@ -53,7 +53,7 @@ export async function saveMeetingMinutes(
   const parts = meetingDocuments({
     ...{ meeting, record, journal, delivery, firstMeetingAt, votes, nameOf, withWeights, lacksArchive },
     codes: facts.letterCodes as unknown as Schemas["LetterCodeCounts"],
-    context: await contextOf(space.name, space.timeZone),
+    context: await loadMinutesContext(space.name, space.timeZone),
   });
   for (const [i, part] of parts.entries()) {
     await saveDocument(part, format, [slug, meeting.details.startsAt.slice(0, 10), parts.length > 1 && i + 1]);

@@ -1,7 +1,7 @@
 // Labels for the minutes: the titles of agenda items, and names that distinguish several votes on one item.
 import type { Schemas } from "../../../api/types";
 import { messages } from "../../../i18n/messages";
-import { countsForNothing, numberOf } from "../core/subject/subjects";
+import { isVoidVote, itemNumberOf } from "../core/subject/subjects";
 import type { Amendment, Item, Meeting } from "../core/types";
 
 const text = messages<typeof import("../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -17,7 +17,7 @@ export interface LabelledVote {
 }
 
 export const titleOf = (meeting: Meeting, item: Item): string =>
-  text("item", { number: numberOf(meeting, item), title: item.text.title });
+  text("item", { number: itemNumberOf(meeting, item), title: item.text.title });
 
 /** All votes of an item with their labels: those on its amendments first, then its own. */
 export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
@@ -35,7 +35,7 @@ export function labelledVotes({ amendments, votes }: Item): LabelledVote[] {
 
 function labelled(votes: readonly Vote[]): LabelledVote[] {
   const isCountedFirstRound = (vote: Vote) =>
-    vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !countsForNothing(vote);
+    vote.kind !== "SECOND_ROUND" && vote.outcome !== null && !isVoidVote(vote);
   return votes.map((vote, i) => ({
     vote,
     amendment: null,

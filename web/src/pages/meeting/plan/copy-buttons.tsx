@@ -11,7 +11,7 @@ import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
 import type { Item } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { reloading } from "../register/officer-input";
+import { reloadAndRethrow } from "../register/officer-input";
 import { explainRefusal } from "./plan-errors";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -25,7 +25,7 @@ function useCopy(live: LiveMeeting) {
   const { id, version } = live.meeting;
   return async (body: Schemas["MeetingCopyRequest"]) => {
     const request = { path: { id }, body, key: keyOf([body, version]) };
-    return (await api.post("/api/v1/meetings/{id}/copies", request).catch(reloading(live))).data;
+    return (await api.post("/api/v1/meetings/{id}/copies", request).catch(reloadAndRethrow(live))).data;
   };
 }
 

@@ -14,8 +14,8 @@ const PlanReview = lazy(
   <Skeleton rows={3} />,
   "at-once",
 );
-const LaterChanges = lazy(
-  () => import("./after-notice/later-changes"),
+const AfterNoticeActions = lazy(
+  () => import("./after-notice/after-notice-actions"),
   ["meeting-officers", "meeting-plan", "write"],
   <Skeleton rows={3} />,
   "at-once",
@@ -43,7 +43,7 @@ function Editor({ live }: { live: LiveMeeting }) {
     setEditing(edits);
     document.querySelector<HTMLElement>("main h1")?.focus();
   };
-  const Overview = state === "DRAFT" ? PlanReview : LaterChanges;
+  const Overview = state === "DRAFT" ? PlanReview : AfterNoticeActions;
   return isEditing ? (
     <LazyPlanForm spaceId={meeting.spaceId} live={live} onDone={() => switchView(false)} />
   ) : (

@@ -7,7 +7,7 @@ import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
 import { SpaceLayout } from "../../space/layout";
 import type { SpaceContext } from "../../space/space-context";
-import { byDate } from "./meeting-order";
+import { sortMeetingsByDate } from "./meeting-order";
 
 const text = messages<typeof import("../../../i18n/space.en.json")>("space");
 
@@ -26,7 +26,7 @@ function MeetingList({ space }: SpaceContext) {
     <section>
       <h2 class="hidden">{text("meetings")}</h2>
       <PagedList
-        of={{ ...meetings, data: meetings.data && byDate(meetings.data, Date.now()) }}
+        of={{ ...meetings, data: meetings.data && sortMeetingsByDate(meetings.data, Date.now()) }}
         empty={<EmptyState icon="calendar" title={text("meetings.none")} />}
       >
         {({ id, state, title, form, startsAt, endsAt, place, rehearsal }) => (

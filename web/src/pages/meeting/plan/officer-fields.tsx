@@ -5,16 +5,14 @@ import type { Officers } from "./plan-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
 
-/** Chooses the chair, the secretary and the tellers among the members who can sign in. */
-export function OfficerFields({
-  spaceId,
-  value,
-  onChange,
-}: {
+interface Props {
   spaceId: string;
   value: Officers;
   onChange(officers: Officers): void;
-}) {
+}
+
+/** Chooses the chair, the secretary and the tellers among the members who can sign in. */
+export function OfficerFields({ spaceId, value, onChange }: Props) {
   const find = (q: string) => findMembers(spaceId, q, "signing-in");
   return (
     <div class="officer-fields">

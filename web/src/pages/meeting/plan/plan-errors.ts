@@ -4,9 +4,9 @@ import type { FieldProblem } from "../../../api/problem";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { errorIf } from "../../write/validation";
-import { itemField } from "../agenda/item-values";
+import { itemFormField } from "../agenda/item-values";
 import type { Meeting } from "../core/types";
-import { causeOf, indexIn } from "../register/officer-input";
+import { describeFieldErrors, indexIn } from "../register/officer-input";
 import type { Officers } from "./plan-facts";
 
 const text = messages<typeof import("../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -18,9 +18,9 @@ export function validateOfficers({ chairId, secretaryId }: Officers): (FieldProb
   ];
 }
 
-/** The field of the form that shows an error in this part of the request. */
-export function planField(field: string): string {
-  return itemField(field.replace(/^meeting\./, ""))
+/** Maps a field of the request to the form field that shows its error. */
+export function planFormField(field: string): string {
+  return itemFormField(field.replace(/^meeting\./, ""))
     .replace(/\]\.title$/, "].kind")
     .replace(/^quorum\..*/, "quorum")
     .replace(/^(?:officers\.)?(chairId|secretaryId|tellerIds).*/, "officers.$1");
@@ -30,10 +30,10 @@ export function planField(field: string): string {
 export function explainRefusal(meeting?: Meeting): (problem: DisplayError) => string | null {
   const subject = (field: string) =>
     meeting?.items[indexIn("items", field)]?.text.title ??
-    text.find(planField(field).replace("officers.", "")) ??
+    text.find(planFormField(field).replace("officers.", "")) ??
     undefined;
   return (problem) => {
-    const cause = causeOf(problem, subject);
+    const cause = describeFieldErrors(problem, subject);
     return (
       text.find(`refusal.${problem.code}`) ??
       (cause && `${cause} ${text(meeting?.state === "DRAFT" ? "refusal.in-draft" : "refusal.in-notice")}`)

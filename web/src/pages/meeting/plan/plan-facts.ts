@@ -3,7 +3,7 @@
 import type { Item, Meeting } from "../core/types";
 
 /** The default duration of a meeting, in milliseconds. */
-export const USUAL_LENGTH = 3 * 3_600_000;
+export const DEFAULT_DURATION_MS = 3 * 3_600_000;
 export const NOTICE_DAYS = 21;
 
 type Details = Meeting["details"];
@@ -31,28 +31,28 @@ export function promisesLateProxies({ form, proxyLimit, startsAt }: Details, now
   return form === "POSTAL" && !!proxyLimit && Date.parse(startsAt) <= now;
 }
 
-const countsForNothing = ({ noBallots, outcome }: Vote) => noBallots || outcome === "CANCELED";
+const isVoidVote = ({ noBallots, outcome }: Vote) => noBallots || outcome === "CANCELED";
 
 export const votesOf = (item: Item): Vote[] => [...item.amendments.flatMap(({ votes }) => votes), ...item.votes];
 
 /** Whether a meeting can be corrected or called off: a postal vote until its end, others until a vote counts. */
 export function isChangeable({ state, details, items }: Meeting, now: number): boolean {
   const isUntouched =
-    details.form === "POSTAL" ? Date.parse(details.endsAt) > now : items.flatMap(votesOf).every(countsForNothing);
+    details.form === "POSTAL" ? Date.parse(details.endsAt) > now : items.flatMap(votesOf).every(isVoidVote);
   return state === "NOTICED" && isUntouched;
 }
 
 /** The undecided motions that a second meeting can take up. Empty before the start, or while a result is pending. */
-export function leftUndecided(meeting: Meeting, now: number): Item[] {
+export function undecidedMotions(meeting: Meeting, now: number): Item[] {
   const { state, details, items } = meeting;
   const votes = items.flatMap(votesOf);
   const hasBegun =
     state === "ENDED" ||
     state === "FINISHED" ||
-    votes.some((vote) => !countsForNothing(vote)) ||
+    votes.some((vote) => !isVoidVote(vote)) ||
     Date.parse(details.startsAt) <= now;
   const isUndecided = ({ voting, votes }: Item) =>
-    voting !== null && (votes.findLast((vote) => !countsForNothing(vote))?.outcome ?? "NO_QUORUM") === "NO_QUORUM";
+    voting !== null && (votes.findLast((vote) => !isVoidVote(vote))?.outcome ?? "NO_QUORUM") === "NO_QUORUM";
   const isPossible =
     state !== "DRAFT" && !isRehearsal(meeting) && hasBegun && votes.every(({ outcome }) => outcome !== null);
   return isPossible ? items.filter(isUndecided) : [];

@@ -6,8 +6,8 @@ import { messages } from "../../../i18n/messages";
 import { navigate } from "../../../shell/router";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { reloading } from "../register/officer-input";
-import type { Register } from "../register/use-register";
+import { reloadAndRethrow } from "../register/officer-input";
+import type { MemberRegister } from "../register/use-register";
 import { daysOfNotice, isRehearsal, NOTICE_DAYS } from "./plan-facts";
 import type { Plan } from "./stored-plan";
 
@@ -25,23 +25,23 @@ export async function savePlan(live: LiveMeeting, plan: Plan, reason = ""): Prom
   const { data } = await (state === "DRAFT"
     ? api.put("/api/v1/meetings/{id}", { ...request, body: meeting })
     : api.post("/api/v1/meetings/{id}/corrections", { ...request, body: { meeting, reason } })
-  ).catch(reloading(live));
+  ).catch(reloadAndRethrow(live));
   live.apply(data);
   return data;
 }
 
 interface Props {
   meeting: Meeting;
-  register: Register | undefined;
+  register: MemberRegister | undefined;
 }
 
-const lettersOf = ({ meeting, register }: Props) =>
+const letterCountOf = ({ meeting, register }: Props) =>
   isRehearsal(meeting) ? 0 : (register?.people.filter(({ byMail }) => !byMail).length ?? 0);
 
 /** Says before a correction who gets a mail, how many need a new letter, and whether a new start is too soon. */
-export function Consequences({ newStart, ...props }: Props & { newStart: string | null | undefined }) {
+export function CorrectionConsequences({ newStart, ...props }: Props & { newStart: string | null | undefined }) {
   const isShort = newStart && daysOfNotice({ ...props.meeting.details, startsAt: newStart }) < NOTICE_DAYS;
-  const letters = lettersOf(props);
+  const letters = letterCountOf(props);
   return (
     <p>
       <strong>{text(isRehearsal(props.meeting) ? "rehearsal.hint" : "correct.mail")}</strong>{" "}
@@ -52,8 +52,8 @@ export function Consequences({ newStart, ...props }: Props & { newStart: string 
 }
 
 /** Confirms a correction with a toast, and opens the letters page if some must be printed again. */
-export async function announceCorrection(meeting: Meeting, register: Register | undefined): Promise<void> {
-  const hasLetters = lettersOf({ meeting, register }) > 0;
+export async function announceCorrection(meeting: Meeting, register: MemberRegister | undefined): Promise<void> {
+  const hasLetters = letterCountOf({ meeting, register }) > 0;
   toast(text(hasLetters ? "correct.print" : "correct.done"));
   if (hasLetters) {
     await navigate(`/m/${meeting.id}/letters`);

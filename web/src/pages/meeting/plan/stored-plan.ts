@@ -3,8 +3,8 @@
 import type { Schemas } from "../../../api/types";
 import { rescaled } from "../../write/draft/rescaled";
 import { effectiveRules, hasOptions, type Rules } from "../../write/draft-rules";
+import { isSameJson } from "../agenda/edited-fields";
 import type { ItemRequest, SpaceFacts } from "../agenda/item-values";
-import { isSame } from "../agenda/keep-stored";
 import type { Item, Meeting } from "../core/types";
 
 export type Plan = Schemas["MeetingRequest"];
@@ -36,7 +36,7 @@ function storedItem(
     return { id, number, title, body, heading: true };
   }
   const { system } = voting;
-  const rules = voting.rules?.system ? ownPart(voting.rules, usual, defaults) : (voting.rules ?? {});
+  const rules = voting.rules?.system ? ruleOverrides(voting.rules, usual, defaults) : (voting.rules ?? {});
   return { id, number, title, body, system, ...(hasOptions(system) && { choices }), rules, excluded };
 }
 
@@ -44,12 +44,12 @@ function storedItem(
  * Turns an item's complete rules back into overrides. Drops a quorum equal to the meeting's, so that it follows later
  * changes, and adds `false` for options that the space's defaults would switch on.
  */
-function ownPart({ quorum, ...rules }: Rules, usual: Rules["quorum"], defaults: Rules): Rules {
+function ruleOverrides({ quorum, ...rules }: Rules, usual: Rules["quorum"], defaults: Rules): Rules {
   return {
     ...(defaults.oneMemberOneVote && { oneMemberOneVote: false }),
     ...(defaults.survey && { survey: false }),
     ...rules,
-    ...(quorum && !isSame(quorum, usual) && { quorum }),
+    ...(quorum && !isSameJson(quorum, usual) && { quorum }),
   };
 }
 

@@ -6,7 +6,7 @@ import type { Rules } from "../../../rules/presets";
 import { votingSentences } from "../../../rules/voting-sentences";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
-import { SheetHead, WriteLines } from "./sheet-head";
+import { FillInLines, PrintoutHeader } from "./printout-header";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -15,7 +15,7 @@ const SIDES = ["For", "Against", "Abstain"];
 export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: string }) {
   return (
     <section class="paper">
-      <SheetHead live={live} zone={zone} title={text("counts")} />
+      <PrintoutHeader live={live} zone={zone} title={text("counts")} />
       {live.meeting.items.map(
         (item, i) =>
           item.voting &&
@@ -23,7 +23,7 @@ export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: s
             <CountForm key={item.id} choices={item.text.choices}>
               <ItemTitle item={item} number={i + 1} />
               <p class="small">
-                {votingSentences(forTheCount(item.voting.rules ?? {}), item.voting.system, live.scale, {
+                {votingSentences(handCountRules(item.voting.rules ?? {}), item.voting.system, live.scale, {
                   forMinutes: true,
                 }).join(" ")}
               </p>
@@ -31,14 +31,14 @@ export default function CountSheets({ live, zone }: { live: LiveMeeting; zone: s
           ),
       )}
       <CountForm choices={SIDES}>
-        <WriteLines labels={[text("counts.other")]} />
+        <FillInLines labels={[text("counts.other")]} />
       </CountForm>
     </section>
   );
 }
 
-/** Leaves out the rules that decide nothing in a count by hand. */
-function forTheCount(rules: Rules): Rules {
+/** Leaves out the rules that do not affect a count by hand. */
+function handCountRules(rules: Rules): Rules {
   const { inviteesEligible, ending, paper, delegation, secret, ...rest } = rules;
   return rest;
 }
@@ -54,8 +54,8 @@ function CountForm({ choices, children }: { choices: readonly string[]; children
           </li>
         ))}
       </ul>
-      <WriteLines labels={[text("counts.without"), text("counts.excluded")]} />
-      <WriteLines labels={[text("counts.time"), text("counts.first"), text("counts.second")]} />
+      <FillInLines labels={[text("counts.without"), text("counts.excluded")]} />
+      <FillInLines labels={[text("counts.time"), text("counts.first"), text("counts.second")]} />
     </div>
   );
 }

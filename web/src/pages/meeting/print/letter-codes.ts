@@ -16,7 +16,7 @@ export interface Addressee {
 }
 
 /** Admits invitees and issues letter codes. Null if the officer cancels one of the confirmations. */
-export async function withCodes(meeting: Meeting, people: readonly Person[]): Promise<Addressee[] | null> {
+export async function issueLetterCodes(meeting: Meeting, people: readonly Person[]): Promise<Addressee[] | null> {
   if (isRehearsal(meeting)) {
     return people.map((person) => ({ person, code: undefined }));
   }

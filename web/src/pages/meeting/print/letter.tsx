@@ -15,8 +15,8 @@ import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
 import { LetterHead, plainName } from "./letter-head";
 import type { PaperBallots } from "./paper-ballots";
+import { FillInLines, formatInFull, PrintoutHeader } from "./printout-header";
 import { isRehearsal, type Person } from "./recipients";
-import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -166,10 +166,10 @@ function ProxyForm({ live, zone, person }: Props) {
   const { proxyLimit, form } = live.meeting.details;
   return (
     <section class="paper">
-      <SheetHead live={live} zone={zone} title={text("proxy")} />
+      <PrintoutHeader live={live} zone={zone} title={text("proxy")} />
       <p>{text.with("proxy.text", { name: <b dir="auto">{person.name}</b> })}</p>
-      <WriteLines labels={[text("proxy.holder")]} />
-      <WriteLines labels={[text("sign.date"), text("sign")]} />
+      <FillInLines labels={[text("proxy.holder")]} />
+      <FillInLines labels={[text("sign.date"), text("sign")]} />
       <p>
         {text(form === "POSTAL" ? "proxy.return.postal" : "proxy.return")}{" "}
         {proxyLimit !== null && text("proxy.limit", { limit: proxyLimit })}

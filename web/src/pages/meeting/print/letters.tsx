@@ -19,10 +19,10 @@ import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
 
 import type { LiveMeeting } from "../core/use-meeting";
-import { type Register, useRegister } from "../register/use-register";
+import { type MemberRegister, useRegister } from "../register/use-register";
 import { useSpaceZone } from "../register/use-space-zone";
-import { withCodes } from "./letter-codes";
-import { isOutdated, MAX_LETTERS, needsLetter, type Person, reasonsOf } from "./recipients";
+import { issueLetterCodes } from "./letter-codes";
+import { isOutdated, MAX_LETTERS, needsLetter, type Person, unreachedReasonsOf } from "./recipients";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -57,7 +57,7 @@ function Letters({ live }: { live: LiveMeeting }) {
       import("./letter"),
       live.meeting.details.paper ? import("./paper-ballots") : undefined,
     ]);
-    const addressees = await withCodes(live.meeting, people).finally(register.reload);
+    const addressees = await issueLetterCodes(live.meeting, people).finally(register.reload);
     if (addressees) {
       setLetters(
         addressees.map((one) => (
@@ -91,7 +91,7 @@ function Letters({ live }: { live: LiveMeeting }) {
 
 interface ChoiceProps {
   live: LiveMeeting;
-  register: Register;
+  register: MemberRegister;
   onEdited(): void;
   /** Returns whether the letters were made. */
   onPrint(people: readonly Person[]): Promise<boolean>;
@@ -104,7 +104,7 @@ function RecipientChoice({ live, register: { people, search: find }, onEdited, o
   const [search, setSearch] = useState("");
   const [withWaiting, setWithWaiting] = useState(false);
   const [ticks, setTicks] = useState<Record<string, boolean>>({});
-  const reasons = reasonsOf(people, delivery);
+  const reasons = unreachedReasonsOf(people, delivery);
   const isChosen = (one: Person) => ticks[one.id] ?? needsLetter(one, reasons.get(one.id), withWaiting, steps);
   const chosen = people.filter(isChosen);
   const unaddressed = chosen.filter(({ postalAddress }) => !postalAddress).length;

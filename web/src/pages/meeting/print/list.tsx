@@ -13,7 +13,7 @@ import { useDesk } from "../desk/use-desk";
 import { useRegister } from "../register/use-register";
 import { useSpaceZone } from "../register/use-space-zone";
 import { type ListRow, listRows } from "./list-rows";
-import { formatInFull, SheetHead } from "./sheet-head";
+import { formatInFull, PrintoutHeader } from "./printout-header";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -27,6 +27,8 @@ export default function ListPage({ params: { id = "" } }: PageProps) {
     </MeetingFrame>
   );
 }
+
+const totalWeightOf = (rows: readonly ListRow[]) => rows.reduce((all, { person }) => all + BigInt(person.weight), 0n);
 
 function PrintedList({ live }: { live: LiveMeeting }) {
   const register = useRegister(live);
@@ -46,14 +48,11 @@ function PrintedList({ live }: { live: LiveMeeting }) {
             {text(live.meeting.details.paper ? "list.why" : "list.no-paper")}
           </p>
           <section class="paper">
-            <SheetHead live={live} zone={zone} title={text("list")} />
+            <PrintoutHeader live={live} zone={zone} title={text("list")} />
             <p>
               {text("list.sums", {
                 number: rows.filter(({ person }) => person.weight !== "0").length,
-                weight: formatWeight(
-                  rows.reduce((all, { person }) => all + BigInt(person.weight), 0n),
-                  scale,
-                ),
+                weight: formatWeight(totalWeightOf(rows), scale),
                 time: formatInFull(live.floor?.serverTime ?? new Date(), zone),
               })}
             </p>

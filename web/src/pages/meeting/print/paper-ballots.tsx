@@ -9,8 +9,8 @@ import { hasOwnOptions } from "../core/subject/subjects";
 import type { Item, Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
 import { ItemTitle } from "./item-title";
+import { FillInLines, formatInFull, PrintoutHeader } from "./printout-header";
 import type { Person } from "./recipients";
-import { formatInFull, SheetHead, WriteLines } from "./sheet-head";
 
 const text = messages<typeof import("../../../i18n/meeting-print.en.json")>("meeting-print");
 
@@ -33,7 +33,7 @@ export function PaperBallots({ live, zone, person }: { live: LiveMeeting; zone: 
     <>
       {(nonSecret.length > 0 || (isPostal && secret.length > 0)) && (
         <section class="paper">
-          <SheetHead live={live} zone={zone} title={text("ballot", { name: person.name })} />
+          <PrintoutHeader live={live} zone={zone} title={text("ballot", { name: person.name })} />
           <p>
             {isPostal ? text("ballot.return", { end }) : text("ballot.bring")} {text("ballot.online")}{" "}
             {secret.length > 0 && text(isPostal ? "ballot.envelope" : "ballot.urn")}
@@ -41,12 +41,12 @@ export function PaperBallots({ live, zone, person }: { live: LiveMeeting; zone: 
           {nonSecret.map((item) => (
             <Slip key={item.id} meeting={meeting} item={item} mark={isPostal ? "" : person.name} />
           ))}
-          {isPostal && <WriteLines labels={[text("sign.date"), text("sign")]} />}
+          {isPostal && <FillInLines labels={[text("sign.date"), text("sign")]} />}
         </section>
       )}
       {isPostal && secret.length > 0 && (
         <section class="paper">
-          <SheetHead live={live} zone={zone} title={text("slips")} />
+          <PrintoutHeader live={live} zone={zone} title={text("slips")} />
           <p>{text("slips.how")}</p>
           {secret.flatMap((item) =>
             slips(item).map((weight, i) => (

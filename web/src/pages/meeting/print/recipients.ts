@@ -9,7 +9,10 @@ type Reason = Exclude<Schemas["NoticeState"], "SENT">;
 export const MAX_LETTERS = 200;
 
 /** Why the notice has not reached people by mail, by their ids. */
-export function reasonsOf(people: readonly Person[], delivery: Schemas["NoticeDelivery"] | null): Map<string, Reason> {
+export function unreachedReasonsOf(
+  people: readonly Person[],
+  delivery: Schemas["NoticeDelivery"] | null,
+): Map<string, Reason> {
   const reasons = new Map(delivery?.unreached.map(({ id, state }) => [id, state as Reason]));
   for (const { id } of people.filter((one) => !one.byMail && !reasons.has(one.id))) {
     reasons.set(id, "NO_ADDRESS");

@@ -16,7 +16,10 @@ export function requireTime(field: string, typed: string, zone: string): string 
 }
 
 /** The first three field errors as one message, or null. `subject` names the person or option of a field. */
-export function causeOf({ fields = [] }: DisplayError, subject?: (field: string) => string | undefined): string | null {
+export function describeFieldErrors(
+  { fields = [] }: DisplayError,
+  subject?: (field: string) => string | undefined,
+): string | null {
   const causes = fields
     .slice(0, 3)
     .map((one) => [subject?.(one.field), describeFieldError(one)].filter(Boolean).join(": "));
@@ -29,7 +32,7 @@ export function indexIn(list: string, field: string): number {
 }
 
 /** Returns a catch handler that reloads the data and rethrows, so that the page shows the cause of a refusal. */
-export function reloading({ reload }: { reload(): void }): (problem: unknown) => never {
+export function reloadAndRethrow({ reload }: { reload(): void }): (problem: unknown) => never {
   return (problem) => {
     reload();
     throw problem;

@@ -2,7 +2,7 @@
 
 import { foldName } from "../../../i18n/names";
 
-export interface Named {
+export interface SearchablePerson {
   id: string;
   name: string;
   /** Tells people of the same name apart. */
@@ -19,7 +19,7 @@ function wordsOf(name: string): string[] {
 }
 
 /** Returns a search function that matches words in any order. Matches at the start of a word come first. */
-export function searchIn<T extends Named>(people: readonly T[]): (typed: string) => readonly T[] {
+export function createPeopleSearch<T extends SearchablePerson>(people: readonly T[]): (typed: string) => readonly T[] {
   // "Mueller" finds Müller, and the other way round.
   const spelledOut = (name: string) => name.normalize("NFD").replaceAll("\u0308", "e");
   const index = people.map((person) => ({
@@ -35,7 +35,7 @@ export function searchIn<T extends Named>(people: readonly T[]): (typed: string)
 }
 
 /** Adds the handle to names that several people have. */
-export function withDistinctNames<T extends Named>(people: readonly T[]): T[] {
+export function withDistinctNames<T extends SearchablePerson>(people: readonly T[]): T[] {
   const counts = new Map<string, number>();
   for (const { name } of people) {
     counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -4,8 +4,8 @@ import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { Icon } from "../../../components/picture/icon";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
-import type { Named } from "./people-search";
-import type { Register } from "./use-register";
+import type { SearchablePerson } from "./people-search";
+import type { MemberRegister } from "./use-register";
 import { MemberName } from "./with-register";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -15,8 +15,8 @@ const MAX_MATCHES = 6;
 interface Props {
   name: string;
   label: string;
-  register?: Register;
-  find(typed: string): readonly Named[] | Promise<readonly Named[]>;
+  register?: MemberRegister;
+  find(typed: string): readonly SearchablePerson[] | Promise<readonly SearchablePerson[]>;
   /** The ids of the chosen people. */
   value: readonly string[];
   /** Allows several people. Without it, a new choice replaces the previous one. */
@@ -28,7 +28,7 @@ interface Props {
 export function PersonPicker({ name, label, register, find, value, multiple = false, onChange }: Props) {
   const describeError = useDescribeError();
   const [typed, setTyped] = useState("");
-  const [found, setFound] = useState<readonly Named[] | Error | null>(null);
+  const [found, setFound] = useState<readonly SearchablePerson[] | Error | null>(null);
   const latest = useRef("");
   const onType = async (next: string) => {
     latest.current = next;
@@ -96,7 +96,7 @@ export function MembersField({
   except,
   initial = [],
 }: Pick<Props, "name" | "label" | "multiple"> & {
-  register: Register;
+  register: MemberRegister;
   except?: string;
   initial?: string[] | undefined;
 }) {

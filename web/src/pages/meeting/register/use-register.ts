@@ -9,11 +9,11 @@ import { language } from "../../../i18n/language";
 import type { Loaded } from "../../../loaded";
 import type { Meeting } from "../core/types";
 import type { LiveMeeting } from "../core/use-meeting";
-import { lastNameFirst, searchIn, withDistinctNames } from "./people-search";
+import { createPeopleSearch, lastNameFirst, withDistinctNames } from "./people-search";
 
 export type RegisterEntry = Schemas["RegisterEntry"];
 
-export interface Register {
+export interface MemberRegister {
   /** Sorted by last name. */
   people: readonly RegisterEntry[];
   byId: ReadonlyMap<string, RegisterEntry>;
@@ -42,10 +42,10 @@ export async function loadRegister({ id, spaceId }: Pick<Meeting, "id" | "spaceI
     .map(({ person }) => person);
 }
 
-function registerOf(entries: readonly RegisterEntry[]): Register {
+function registerOf(entries: readonly RegisterEntry[]): MemberRegister {
   const people = withDistinctNames(entries);
   const byId = new Map(people.map((one) => [one.id, one]));
-  const search = searchIn(people);
+  const search = createPeopleSearch(people);
   return {
     people,
     byId,
@@ -56,8 +56,8 @@ function registerOf(entries: readonly RegisterEntry[]): Register {
 }
 
 /** Loads the register, and reloads it when the meeting's live member count or total weight changes. */
-export function useRegister({ meeting: { id, spaceId }, floor }: LiveMeeting): Loaded<Register> {
-  const [data, setData] = useState<Register | null>(null);
+export function useRegister({ meeting: { id, spaceId }, floor }: LiveMeeting): Loaded<MemberRegister> {
+  const [data, setData] = useState<MemberRegister | null>(null);
   const [problem, setProblem] = useState<Error | null>(null);
   const [reloads, setReloads] = useState(0);
   const { members, totalWeight } = floor?.attendance ?? {};

@@ -5,20 +5,19 @@ import { usePerson } from "../../../api/lookups";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import type { LiveMeeting } from "../core/use-meeting";
-import { type Register, useRegister } from "./use-register";
+import { type MemberRegister, useRegister } from "./use-register";
 
 export interface OfficerProps {
   live: LiveMeeting;
-  register: Register;
+  register: MemberRegister;
 }
 
-export function WithRegister({
-  live,
-  children,
-}: {
+interface WithRegisterProps {
   live: LiveMeeting;
-  children(register: Register, reload: () => void): ComponentChildren;
-}) {
+  children(register: MemberRegister, reload: () => void): ComponentChildren;
+}
+
+export function WithRegister({ live, children }: WithRegisterProps) {
   const loaded = useRegister(live);
   return (
     <Await of={loaded} fallback={<Skeleton rows={3} lines={1} />}>
@@ -28,7 +27,7 @@ export function WithRegister({
 }
 
 /** Shows a member's name. Fetches it if the register lacks the person, such as a former member. */
-export function MemberName({ id, register }: { id: string; register?: Register | undefined }) {
+export function MemberName({ id, register }: { id: string; register?: MemberRegister | undefined }) {
   const known = register?.byId.get(id)?.name;
   const fetched = usePerson(known === undefined ? id : null);
   return <bdi>{known ?? fetched?.displayName ?? "…"}</bdi>;

@@ -6,7 +6,7 @@ import type { FormValues } from "../../../components/form/form";
 import { FormButton } from "../../../components/form/form-button";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
-import { nextExcluded, type VoteKind, votesToOpen } from "../chair/order";
+import { defaultExclusions, type VoteKind, votesToOpen } from "../chair/order";
 import { type Subject, subjectOf } from "../core/subject/subjects";
 import type { Floor } from "../core/types";
 import { requireTime } from "../register/officer-input";
@@ -81,7 +81,7 @@ export function LateVoteButton({ live, register, floor }: OfficerProps & { floor
           name="excluded"
           label={text("exclude.who")}
           register={register}
-          initial={nextExcluded(option.subject.item)}
+          initial={defaultExclusions(option.subject.item)}
           multiple
         />
       )}

@@ -10,8 +10,8 @@ import { toast } from "../../../components/overlay/toast";
 import type { Choice } from "../../../count/model";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
-import { memberIdOf } from "../desk/admit";
-import { causeOf, indexIn, reloading } from "../register/officer-input";
+import { admitIfInvitee } from "../desk/admit";
+import { describeFieldErrors, indexIn, reloadAndRethrow } from "../register/officer-input";
 import { PersonPicker } from "../register/person-picker";
 import type { OfficerProps } from "../register/with-register";
 import { ChoiceInput } from "./choice-input";
@@ -44,7 +44,10 @@ export function PostalLetters(props: Props) {
       />
       {ids.map((id) =>
         register.byId.get(id)?.invited ? (
-          <ActionButton key={id} onPress={async () => setIds([await memberIdOf(live.meeting, { id, invited: true })])}>
+          <ActionButton
+            key={id}
+            onPress={async () => setIds([await admitIfInvitee(live.meeting, { id, invited: true })])}
+          >
             {text("ballot.enter")}
           </ActionButton>
         ) : (
@@ -70,7 +73,7 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
         ...asField(typed[id]),
         replaces: asField(storedChoice(id)),
       }));
-      await api.put(LETTER, { path, body: { choices } }).catch(reloading(stored));
+      await api.put(LETTER, { path, body: { choices } }).catch(reloadAndRethrow(stored));
       forget(LETTER, { path });
       toast(text("letter.saved", { name: register.byId.get(memberId)?.name ?? "" }));
     }
@@ -80,7 +83,7 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
   const explain = (problem: DisplayError) =>
     problem.fields?.some(({ rule }) => rule === "letter-changed")
       ? text("letter.changed")
-      : causeOf(problem, (field) => changed[indexIn("choices", field)]?.label);
+      : describeFieldErrors(problem, (field) => changed[indexIn("choices", field)]?.label);
   return (
     <Await of={stored} fallback={<Skeleton rows={2} lines={1} />}>
       {({ choices }) => (

@@ -1,17 +1,23 @@
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import type { Choice } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
-import { ShortList } from "../register/short-list";
-import type { Register } from "../register/use-register";
+import { ShowMoreList } from "../register/show-more-list";
+import type { MemberRegister } from "../register/use-register";
 import { MemberName } from "../register/with-register";
 import type { PaperVote } from "./paper-vote";
-import { Totals } from "./sheet-summary";
-import type { Sheet } from "./sheet-values";
+import { OptionTotals } from "./sheet-summary";
+import type { TellerSheet } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
+interface Props {
+  sheet: TellerSheet;
+  vote: PaperVote;
+  register: MemberRegister;
+}
+
 /** Shows the earlier values of entered paper ballots and totals that an officer has changed or removed. */
-export function SheetCorrections({ sheet, vote, register }: { sheet: Sheet; vote: PaperVote; register: Register }) {
+export function SheetCorrections({ sheet, vote, register }: Props) {
   const { corrections, correctedUrn } = sheet;
   const name = (id: string) => <MemberName id={id} register={register} />;
   const officers = (removed: boolean, { enteredBy, changedBy }: { enteredBy: string; changedBy: string }) => (
@@ -28,10 +34,10 @@ export function SheetCorrections({ sheet, vote, register }: { sheet: Sheet; vote
       {correctedUrn && (
         <>
           {officers(!sheet.urn, correctedUrn)}
-          <Totals totals={[...correctedUrn.urn.totals, correctedUrn.urn.blank]} vote={vote} />
+          <OptionTotals totals={[...correctedUrn.urn.totals, correctedUrn.urn.blank]} vote={vote} />
         </>
       )}
-      <ShortList of={corrections}>
+      <ShowMoreList of={corrections}>
         {(row) => (
           <li key={row.voterId + row.enteredBy}>
             <div>
@@ -41,7 +47,7 @@ export function SheetCorrections({ sheet, vote, register }: { sheet: Sheet; vote
             {row.choice !== null && <ChoiceSummary {...vote} choice={row.choice as Choice} />}
           </li>
         )}
-      </ShortList>
+      </ShowMoreList>
     </section>
   );
 }

@@ -6,12 +6,19 @@ import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { formatAmount, formatWeight } from "../../../i18n/weights";
 import { inRegisterOrder } from "../register/register-order";
-import { ShortList } from "../register/short-list";
+import { ShowMoreList } from "../register/show-more-list";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import { ChoiceInput, Toggle } from "./choice-input";
 import { hasTicks, type PaperVote } from "./paper-vote";
-import { urnSums } from "./sheet-doubts";
-import { type Sheet, type SheetValues, takingPart, weightsWith, withAllOthers, withChoice } from "./sheet-values";
+import { urnSums } from "./sheet-checks";
+import {
+  enteredVoterIds,
+  type SheetValues,
+  type TellerSheet,
+  weightsWith,
+  withAllOthers,
+  withChoice,
+} from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
@@ -20,7 +27,7 @@ const ENOUGH_FOR_SECRECY = 5;
 const MAX_WITHOUT_SEARCH = 10;
 
 interface Props extends OfficerProps {
-  sheet: Sheet;
+  sheet: TellerSheet;
   vote: PaperVote;
   values: SheetValues;
   onChange(values: SheetValues): void;
@@ -31,7 +38,7 @@ export function SheetFields(props: Props) {
   const { live, register, sheet, vote, values, onChange } = props;
   const { isUrn, hands, choices, voters } = values;
   const [search, setSearch] = useState("");
-  const participants = takingPart(values);
+  const participants = enteredVoterIds(values);
   const weights = weightsWith(participants, sheet);
   const enteredWeight = participants.reduce((sum, id) => sum + (weights.get(id) ?? 0n), 0n);
   const listed = [...new Set([...weights.keys(), ...participants])];
@@ -65,7 +72,7 @@ export function SheetFields(props: Props) {
           onInput={({ currentTarget }) => setSearch(currentTarget.value)}
         />
       )}
-      <ShortList of={inRegisterOrder(listed, register, search)}>
+      <ShowMoreList of={inRegisterOrder(listed, register, search)}>
         {(id) => (
           <li key={id}>
             <fieldset>
@@ -95,7 +102,7 @@ export function SheetFields(props: Props) {
             </fieldset>
           </li>
         )}
-      </ShortList>
+      </ShowMoreList>
       {isInHall && (
         <div class="entry-actions">
           {isUrn ? (
@@ -145,7 +152,7 @@ export function SheetFields(props: Props) {
 }
 
 /** Compares the sum of the urn's totals with the sum expected from its voters; null if no sum is expected. */
-export function describeSums(values: SheetValues, sheet: Sheet, vote: PaperVote): string | null {
+export function describeSums(values: SheetValues, sheet: TellerSheet, vote: PaperVote): string | null {
   const sums = urnSums(values, sheet, vote);
   return (
     sums &&

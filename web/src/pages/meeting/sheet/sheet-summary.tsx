@@ -4,16 +4,22 @@ import type { Choice } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { formatAmount, formatWeight } from "../../../i18n/weights";
 import { inRegisterOrder } from "../register/register-order";
-import { ShortList } from "../register/short-list";
-import type { Register } from "../register/use-register";
+import { ShowMoreList } from "../register/show-more-list";
+import type { MemberRegister } from "../register/use-register";
 import { MemberName } from "../register/with-register";
 import { hasTicks, type PaperVote } from "./paper-vote";
-import { type Sheet, totalsOf } from "./sheet-values";
+import { type TellerSheet, totalsOf } from "./sheet-values";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
 
+interface SheetSummaryProps {
+  sheet: TellerSheet;
+  vote: PaperVote;
+  register: MemberRegister;
+}
+
 /** A read-only view of a vote's entered paper ballots, for the second officer to compare with the paper. */
-export function SheetSummary({ sheet, vote, register }: { sheet: Sheet; vote: PaperVote; register: Register }) {
+export function SheetSummary({ sheet, vote, register }: SheetSummaryProps) {
   const { rows, urn, hands, weight, fewVoters } = sheet;
   const totals = urn ? [...urn.totals, urn.blank] : hasTicks(vote) ? totalsOf(sheet, vote.choices.length) : [];
   const byVoter = new Map(rows.map((row) => [row.voterId, row]));
@@ -28,9 +34,9 @@ export function SheetSummary({ sheet, vote, register }: { sheet: Sheet; vote: Pa
             weight: formatWeight(weight, vote.scale),
           })}
         </p>
-        <Totals totals={totals} vote={vote} />
+        <OptionTotals totals={totals} vote={vote} />
       </div>
-      <ShortList of={inRegisterOrder([...byVoter.keys()], register).flatMap((id) => byVoter.get(id) ?? [])}>
+      <ShowMoreList of={inRegisterOrder([...byVoter.keys()], register).flatMap((id) => byVoter.get(id) ?? [])}>
         {(row) => (
           <li key={row.voterId}>
             <div>
@@ -42,13 +48,13 @@ export function SheetSummary({ sheet, vote, register }: { sheet: Sheet; vote: Pa
             {row.choice !== null && <ChoiceSummary {...vote} choice={row.choice as Choice} />}
           </li>
         )}
-      </ShortList>
+      </ShowMoreList>
     </>
   );
 }
 
 /** Lists each option's total weight. An extra last total is for blank ballots. */
-export function Totals({ totals, vote }: { totals: readonly (string | bigint)[]; vote: PaperVote }) {
+export function OptionTotals({ totals, vote }: { totals: readonly (string | bigint)[]; vote: PaperVote }) {
   return (
     <>
       {totals.map((total, i) => (

@@ -5,7 +5,7 @@ import type { Choice } from "../../../count/model";
 import { requireWeight, toWeightInput } from "../../../i18n/weight-input";
 import type { WeightScale } from "../../../i18n/weights";
 
-export type Sheet = Schemas["Sheet"];
+export type TellerSheet = Schemas["Sheet"];
 
 export interface SheetValues {
   /** The version of the stored sheet that this input is based on. */
@@ -23,7 +23,7 @@ export interface SheetValues {
   blank: string;
 }
 
-export function sheetValuesOf({ version, urnOnly, urn, hands, rows }: Sheet, scale: WeightScale): SheetValues {
+export function sheetValuesOf({ version, urnOnly, urn, hands, rows }: TellerSheet, scale: WeightScale): SheetValues {
   return {
     version,
     isUrn: urnOnly || urn !== null,
@@ -37,8 +37,7 @@ export function sheetValuesOf({ version, urnOnly, urn, hands, rows }: Sheet, sca
   };
 }
 
-/** The ids of the voters entered so far. */
-export const takingPart = ({ isUrn, voters, choices }: SheetValues) => (isUrn ? voters : Object.keys(choices));
+export const enteredVoterIds = ({ isUrn, voters, choices }: SheetValues) => (isUrn ? voters : Object.keys(choices));
 
 export function withChoice(values: SheetValues, voterId: string, choice: Choice | null): SheetValues {
   const { [voterId]: _, ...others } = values.choices;
@@ -46,7 +45,7 @@ export function withChoice(values: SheetValues, voterId: string, choice: Choice 
 }
 
 /** Enters this choice for all voters who have neither an online ballot nor an entry yet. */
-export function withAllOthers(values: SheetValues, { missing }: Sheet, choice: Choice): SheetValues {
+export function withAllOthers(values: SheetValues, { missing }: TellerSheet, choice: Choice): SheetValues {
   return {
     ...values,
     choices: { ...Object.fromEntries(missing.map(({ voterId }) => [voterId, choice])), ...values.choices },
@@ -54,7 +53,7 @@ export function withAllOthers(values: SheetValues, { missing }: Sheet, choice: C
 }
 
 /** The weights of voters without an online ballot. Each of `voters` takes their weight back from their proxy. */
-export function weightsWith(voters: readonly string[], { missing }: Sheet): Map<string, bigint> {
+export function weightsWith(voters: readonly string[], { missing }: TellerSheet): Map<string, bigint> {
   const taking = new Set(voters);
   const weights = new Map(missing.map(({ voterId, weight }) => [voterId, BigInt(weight)]));
   for (const { voterId, holderId, ownWeight } of missing) {
@@ -81,7 +80,7 @@ export function sheetRequest(values: SheetValues, options: number, scale: Weight
 }
 
 /** Sums each option's weight from the voters' rows, without rows that are set aside (not counted). */
-export function totalsOf({ rows }: Sheet, options: number): bigint[] {
+export function totalsOf({ rows }: TellerSheet, options: number): bigint[] {
   return Array.from({ length: options }, (_, i) =>
     rows.reduce(
       (sum, { choice, weight, setAside }) =>

@@ -3,8 +3,8 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
 
-const Tellers = lazy(
-  () => import("./tellers"),
+const TellerPanel = lazy(
+  () => import("./teller-panel"),
   ["ballot", "meeting-officers"],
   <Skeleton rows={3} lines={1} />,
   "at-once",
@@ -14,7 +14,7 @@ const Tellers = lazy(
 export default function SheetPage({ params: { id = "" } }: PageProps) {
   return (
     <MeetingFrame id={id} page="sheet" narrow>
-      {(live) => <Tellers live={live} />}
+      {(live) => <TellerPanel live={live} />}
     </MeetingFrame>
   );
 }

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { useDraft } from "../../../components/form/drafts";
-import type { Sheet, SheetValues } from "./sheet-values";
+import type { SheetValues, TellerSheet } from "./sheet-values";
 
 export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
 
@@ -10,10 +10,14 @@ export const sheetDraftKey = (proposalId: string) => `sheet/${proposalId}`;
  * for confirmation, because the log records every stored row that is later removed. The first edit only saves an empty
  * sheet, so that the chair is warned before counting without paper.
  */
-export function useSheetInput(meetingId: string, { proposalId, version }: Sheet, onWritten: (sheet: Sheet) => void) {
+export function useSheetInput(
+  meetingId: string,
+  { proposalId, version }: TellerSheet,
+  onWritten: (sheet: TellerSheet) => void,
+) {
   const [typed, setTyped, clear] = useDraft<SheetValues | null>(sheetDraftKey(proposalId), null);
   const [undoStack, setUndoStack] = useState<(SheetValues | null)[]>([]);
-  const [begun, setBegun] = useState<Promise<Sheet | null> | null>(null);
+  const [begun, setBegun] = useState<Promise<TellerSheet | null> | null>(null);
   const createEmptySheet = async () => {
     try {
       const request = { path: { id: meetingId, proposalId }, body: { version } };

@@ -11,15 +11,15 @@ import { Notice } from "../../../components/page/notice";
 import { formatTime } from "../../../i18n/dates";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
-import { causeOf, indexIn } from "../register/officer-input";
+import { describeFieldErrors, indexIn } from "../register/officer-input";
 import { MemberName, type OfficerProps } from "../register/with-register";
 import type { PaperVote } from "./paper-vote";
+import { isOutdated, mergedValues, waiverLosses } from "./sheet-checks";
+import { confirmUncountedVoters, confirmWaiver } from "./sheet-confirmations";
 import { SheetCorrections } from "./sheet-corrections";
-import { isOutdated, mergedValues, waiverLosses } from "./sheet-doubts";
 import { describeSums, SheetFields } from "./sheet-fields";
-import { mayConfirm, mayWaive } from "./sheet-questions";
 import { SheetSummary } from "./sheet-summary";
-import { type Sheet, sheetRequest, sheetValuesOf, takingPart } from "./sheet-values";
+import { enteredVoterIds, sheetRequest, sheetValuesOf, type TellerSheet } from "./sheet-values";
 import { useSheetInput } from "./use-sheet-input";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -31,7 +31,7 @@ type Props = OfficerProps & { vote: PaperVote };
 /** One vote's paper ballots (its sheet): a teller enters them and hands them over, and a second officer confirms. */
 export function VoteSheet(props: Props) {
   const loaded = useGet(SHEET, { path: { id: props.live.meeting.id, proposalId: props.vote.id } });
-  const [written, setWritten] = useState<Sheet | null>(null);
+  const [written, setWritten] = useState<TellerSheet | null>(null);
   // Polls, because the stream has no event for a hand-over. Waits for each response, so a slow one is not cut off.
   useEffect(() => {
     const timer = loaded.data || loaded.problem ? setTimeout(loaded.reload, 2000) : undefined;
@@ -51,19 +51,19 @@ export function VoteSheet(props: Props) {
 
 const SUM_RULES = ["urn-sum", "urn-total", "urn-blank"];
 
-const STATES: Sheet["state"][] = ["DRAFT", "HANDED_OVER", "CONFIRMED", "WAIVED"];
+const STATES: TellerSheet["state"][] = ["DRAFT", "HANDED_OVER", "CONFIRMED", "WAIVED"];
 
-const isAhead = (one: Sheet, other: Sheet) =>
+const isAhead = (one: TellerSheet, other: TellerSheet) =>
   (one.version - other.version || STATES.indexOf(one.state) - STATES.indexOf(other.state)) > 0;
 
-type LoadedSheetProps = Props & { sheet: Sheet; onWritten(sheet: Sheet): void };
+type LoadedSheetProps = Props & { sheet: TellerSheet; onWritten(sheet: TellerSheet): void };
 
 function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProps) {
   const { typed, change, undo, discard, storedVersion } = useSheetInput(live.meeting.id, sheet, onWritten);
   const [isSending, setSending] = useState(false);
   const stored = sheetValuesOf(sheet, vote.scale);
   const values = typed ?? stored;
-  const voters = takingPart(values);
+  const voters = enteredVoterIds(values);
   const path = { id: live.meeting.id, proposalId: vote.id };
   const store = async (content: Omit<Schemas["SheetRequest"], "version">) => {
     const body = { ...content, version: await storedVersion() };
@@ -73,14 +73,14 @@ function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProp
     discard();
     return data;
   };
-  const post = async (step: "handover" | "confirmation", { version }: Sheet) =>
+  const post = async (step: "handover" | "confirmation", { version }: TellerSheet) =>
     (await api.post(`${SHEET}/${step}`, { path, body: { version } })).data;
   const handOver = async () =>
     onWritten(
       await post("handover", typed ? await store(sheetRequest(typed, vote.choices.length, vote.scale)) : sheet),
     );
   const confirmSheet = async () => {
-    if (await mayConfirm(sheet, register)) {
+    if (await confirmUncountedVoters(sheet, register)) {
       onWritten(await post("confirmation", sheet));
       toast(text("sheet.confirmed"));
     }
@@ -88,7 +88,7 @@ function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProp
   // Counts the vote without paper. If the sheet ever had rows, a second officer must confirm it as empty.
   const waive = async () => {
     const losses = waiverLosses(sheet, typed, account.value?.id);
-    if (await mayWaive(sheet, losses, register)) {
+    if (await confirmWaiver(sheet, losses, register)) {
       onWritten(
         losses.needsSecond
           ? await post("handover", sheet.rows.length > 0 ? await store({ rows: [] }) : sheet)
@@ -98,7 +98,7 @@ function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProp
     }
   };
   const explain = (problem: DisplayError) => {
-    const cause = causeOf(problem, (field) =>
+    const cause = describeFieldErrors(problem, (field) =>
       field === "urn.blank"
         ? text("blank")
         : (vote.choices[indexIn("urn.totals", field)] ?? register.byId.get(voters[indexIn("rows", field)] ?? "")?.name),

@@ -16,7 +16,6 @@ const text = messages<typeof import("../../../i18n/actions.en.json")>("actions")
 const TONES: Record<Schemas["ActionStatus"], Tone> = { PENDING: "info", DONE: "good", FAILED: "danger" };
 
 interface Props {
-  /** The proposal's id. */
   id: string;
   action: Schemas["ExecutedAction"];
   /** Whether the user may mark this manual action as done. */

@@ -10,8 +10,8 @@ import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
 import { formatRoles } from "../../../rules/role-names";
 import { canManage } from "../../../rules/roles";
+import { LoadingPlaceholder } from "../loading-placeholder";
 import type { ProposalContext } from "../proposal-context";
-import { ReservedSpace } from "../reserved-space";
 import { ActionStatus } from "./action-status";
 import { ActionText } from "./action-text";
 
@@ -32,7 +32,7 @@ export default function ActionsSection({ proposal, context, onChange }: Props) {
   const { state, actions, timelock } = proposal;
   // Wait for the space's settings, which say who can veto.
   if (context.zone === undefined) {
-    return <ReservedSpace />;
+    return <LoadingPlaceholder />;
   }
   return (
     <Section title={text(UNDECIDED_STATES.includes(state) ? "title.if" : "title")}>
@@ -81,7 +81,7 @@ export function ExecutionList({ proposal, context, onChange }: Props) {
   };
   const isAdmin = canManage(context.role);
   return (
-    <Await of={execution} fallback={<ReservedSpace />}>
+    <Await of={execution} fallback={<LoadingPlaceholder />}>
       {({ actions, state }) => (
         <>
           <ol class="cards">

@@ -34,13 +34,13 @@ export function Discrepancies({ verdict, findings: { wrong } }: { verdict: strin
         </ul>
         <p>{text("failed.next")}</p>
       </Notice>
-      {(wrong.has("forked") || wrong.has("stale") || wrong.has("restored")) && <EarlierCheckpoint />}
+      {(wrong.has("forked") || wrong.has("stale") || wrong.has("restored")) && <SaveCheckpointButton />}
     </div>
   );
 }
 
 /** A button that downloads the remembered log checkpoint as evidence and forgets it, which ends the warning. */
-export function EarlierCheckpoint({ onForgotten }: { onForgotten?(): void }) {
+export function SaveCheckpointButton({ onForgotten }: { onForgotten?(): void }) {
   const [note] = useState(rememberedNote);
   if (note === null) {
     return null;

@@ -29,7 +29,7 @@ interface Props {
   verifier: Verifier | null;
 }
 
-interface Checked {
+interface CheckedReceipt {
   receipt: Schemas["Receipt"];
   findings: Findings;
   /** The ballot's status in the log or the result. Null if it could not be looked up. */
@@ -44,7 +44,7 @@ export default function ReceiptCheck({ proposal, verifier }: Props) {
   const describeError = useDescribeError();
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const [checked, setChecked] = useState<Checked | null>(null);
+  const [checked, setChecked] = useState<CheckedReceipt | null>(null);
   const [error, setError] = useState<string | null>(null);
 
   const check = async (find: () => Promise<KeptReceipt | null>, ifNone = text("receipt.none")) => {
@@ -57,7 +57,7 @@ export default function ReceiptCheck({ proposal, verifier }: Props) {
         return;
       }
       const findings = new Findings();
-      const place = (await isGenuine(kept, proposal, findings)) ? await placeOf(kept, verifier, findings) : null;
+      const place = (await isGenuine(kept, proposal, findings)) ? await ballotStatusOf(kept, verifier, findings) : null;
       setChecked({ receipt: kept.receipt, findings, place });
     } catch (failure) {
       setError(describeError(failure as DisplayError));
@@ -110,7 +110,11 @@ export default function ReceiptCheck({ proposal, verifier }: Props) {
   );
 }
 
-async function placeOf(kept: KeptReceipt, verifier: Verifier | null, findings: Findings): Promise<Checked["place"]> {
+async function ballotStatusOf(
+  kept: KeptReceipt,
+  verifier: Verifier | null,
+  findings: Findings,
+): Promise<CheckedReceipt["place"]> {
   if (verifier === null) {
     const place = await placeInLog(kept, findings);
     return place !== "unlogged" && (await isOutdated(kept.receipt)) ? "outdated" : place;
@@ -129,7 +133,7 @@ async function isOutdated({ proposalId, voterId, revision }: Schemas["Receipt"])
   return (data.ballot?.revision ?? 0) > revision;
 }
 
-function Verdict({ proposal, receipt, findings, place }: Checked & Pick<Props, "proposal">) {
+function Verdict({ proposal, receipt, findings, place }: CheckedReceipt & Pick<Props, "proposal">) {
   if (place === null || findings.wrong.size > 0) {
     return <Discrepancies verdict={text("receipt.failed")} findings={findings} />;
   }

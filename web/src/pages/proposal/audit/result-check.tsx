@@ -6,14 +6,13 @@ import { Verdict } from "./verdict";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
 
-/** Verifies a decided vote in the browser, and gives one verdict. */
-export function ResultCheck({
-  result,
-  verifier: { outcome, percent, run },
-}: {
+interface Props {
   result: ResultDocument;
   verifier: Verifier;
-}) {
+}
+
+/** Verifies a decided vote in the browser, and gives one verdict. */
+export function ResultCheck({ result, verifier: { outcome, percent, run } }: Props) {
   return (
     <div class="stack">
       <p>{text("count.hint", { count: Number(result.cast.ballots) })}</p>

@@ -11,18 +11,18 @@ import { formatAmount } from "../../../i18n/weights";
 
 const text = messages<typeof import("../../../i18n/verdict.en.json")>("verdict");
 
-export interface Row {
+export interface StatementRow {
   label: string;
   value: string;
   /** Whether the row is a breakdown of the row before it. */
   isPart?: boolean;
 }
 
-const row = (label: string, value: string): Row => ({ label, value });
-const rows = (...all: (Row | false | null | undefined)[]): Row[] => all.flatMap((one) => one || []);
+const row = (label: string, value: string): StatementRow => ({ label, value });
+const rows = (...all: (StatementRow | false | null | undefined)[]): StatementRow[] => all.flatMap((one) => one || []);
 
 /** The totals, the thresholds and the outcome. */
-export function countRows(statement: Statement): Row[] {
+export function countRows(statement: Statement): StatementRow[] {
   const { result, rules } = statement;
   const none = noneOption(rules, result.scores.length);
   const thresholdRow = (label: string, name: "approval" | "minimumApproval" | "veto") =>
@@ -41,7 +41,7 @@ export function countRows(statement: Statement): Row[] {
 }
 
 /** The margin, and how much weight must be taken on trust from the platform, officers or contracts. */
-export function trustRows(statement: Statement): Row[] {
+export function trustRows(statement: Statement): StatementRow[] {
   const { margin, rules, scale, cast, platform, contracts, officers } = statement;
   const signedByKeys = {
     ...cast,
@@ -67,7 +67,7 @@ export function trustRows(statement: Statement): Row[] {
 }
 
 /** The officers who decided to count without paper. The archive has only their ids. */
-export function waiverRows({ officers, remarks }: Statement, names?: ReadonlyMap<string, string>): Row[] {
+export function waiverRows({ officers, remarks }: Statement, names?: ReadonlyMap<string, string>): StatementRow[] {
   const all = (officers?.waivedBy ?? []).map((id) => names?.get(id) ?? id);
   return rows(remarks.has("waived") && all.length > 0 && row(text("waived-by"), all.join("; ")));
 }
@@ -75,7 +75,10 @@ export function waiverRows({ officers, remarks }: Statement, names?: ReadonlyMap
 export const remarksOf = ({ remarks }: Statement): string[] =>
   REMARKS.filter((remark) => remarks.has(remark)).map((remark) => text(`remark.${remark}`));
 
-function officerRows({ tellers, removed, desk, together, excluded }: OfficerShares, statement: Statement): Row[] {
+function officerRows(
+  { tellers, removed, desk, together, excluded }: OfficerShares,
+  statement: Statement,
+): StatementRow[] {
   const numbers = ({ weight, members }: Share) => [formatAmount(weight, statement.scale), members] as const;
   const [[weightThen = "", membersThen = 0] = [], [weightNow = "", membersNow = 0] = []] = (desk?.late ?? []).map(
     numbers,

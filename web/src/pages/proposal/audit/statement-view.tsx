@@ -1,7 +1,7 @@
 import type { Statement } from "../../../audit/statement/statement";
 import { intlFormatter } from "../../../i18n/intl-cache";
 import { messages } from "../../../i18n/messages";
-import { countRows, type Row, remarksOf, trustRows, waiverRows } from "./statement-rows";
+import { countRows, remarksOf, type StatementRow, trustRows, waiverRows } from "./statement-rows";
 
 const text = messages<typeof import("../../../i18n/verdict.en.json")>("verdict");
 
@@ -35,7 +35,7 @@ export default function StatementView({ statement, blockTime }: { statement: Sta
   );
 }
 
-export function RowList({ rows }: { rows: readonly Row[] }) {
+export function RowList({ rows }: { rows: readonly StatementRow[] }) {
   return (
     <dl class="statement">
       {rows.map(({ label, value, isPart }) => (

@@ -20,16 +20,8 @@ export function useVerifier(proposal: Schemas["Proposal"], result: Schemas["Resu
   }
   const verify = async () => {
     const { id, title, body, choices, rules } = proposal;
-    const shown = {
-      id,
-      title,
-      body,
-      choices,
-      rules: rules ?? {},
-      outcome: result.outcome,
-      result: result.result,
-      scale: proposal,
-    };
+    const wording = { id, title, body, choices, rules: rules ?? {} };
+    const shown = { ...wording, outcome: result.outcome, result: result.result, scale: proposal };
     setPercent(0);
     try {
       const { verifyVote } = await import("../../../audit/verify/verify-vote");

@@ -16,9 +16,7 @@ const text = messages<typeof import("../../../i18n/discussion.en.json")>("discus
 type Comment = Schemas["Comment"];
 
 interface Props {
-  /** The proposal's id. */
   id: string;
-  /** The comment that this one replies to. */
   parent?: Comment;
   onSent(comment: Comment): void;
   onCancel?(): void;

@@ -98,7 +98,6 @@ export function CommentMenu({ comment, author, context, canWrite, onEdit, onChan
   );
 }
 
-/** The text of a comment that is no longer hidden. */
 async function loadCommentBody(path: { id: string; commentId: string }): Promise<string | null> {
   const { data } = await api.get("/api/v1/proposals/{id}/comments/{commentId}/revisions", { path });
   return data.revisions.at(-1)?.body ?? null;

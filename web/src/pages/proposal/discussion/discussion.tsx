@@ -8,9 +8,9 @@ import { PagedList } from "../../../components/list/paged-list";
 import { Section } from "../../../components/page/page";
 import { PersonName } from "../../../connected/person";
 import { messages } from "../../../i18n/messages";
+import { LoadingPlaceholder } from "../loading-placeholder";
 import type { ProposalContext } from "../proposal-context";
 import { ReasonField } from "../reason-field";
-import { ReservedSpace } from "../reserved-space";
 import { CommentForm } from "./comment-form";
 import { ThreadView } from "./thread-view";
 import { groupIntoThreads, withLocalChanges } from "./threads";
@@ -48,21 +48,19 @@ export default function Discussion({ proposal: { id }, context }: Props) {
           {discussion && context.canModerate && <CloseOrReopenButton id={id} isOpen={isOpen} onChange={first.reload} />}
         </div>
       ) : (
-        <ReservedSpace />
+        <LoadingPlaceholder />
       )}
     </Section>
   );
 }
 
-function CommentFormOrHint({
-  id,
-  context,
-  onSent,
-}: {
+interface CommentFormOrHintProps {
   id: string;
   context: ProposalContext;
   onSent(comment: Schemas["Comment"]): void;
-}) {
+}
+
+function CommentFormOrHint({ id, context, onSent }: CommentFormOrHintProps) {
   if (context.id === null) {
     return (
       <p>

@@ -29,7 +29,7 @@ export interface VoteKind {
   /** Shown above the options until the vote opens. */
   openingNotice?: ComponentChildren;
   /** Replaces the default ballot form. */
-  Ballot?: ComponentType<BallotProps>;
+  Ballot?: ComponentType<CustomBallotProps>;
   /** The ids of members who are barred from this vote. */
   excluded?: readonly string[];
   /** Set if turnout is measured against the people present at a meeting. */
@@ -41,7 +41,7 @@ export interface VoteProps {
   kind: VoteKind;
 }
 
-export interface BallotProps {
+export interface CustomBallotProps {
   proposal: Schemas["Proposal"];
   /** The ballot form. Passed as a prop, because importing it would split the JS chunk of ordinary votes. */
   Steps: ComponentType<BallotStepsProps>;

@@ -8,9 +8,9 @@ import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import { isCancelable } from "../../meeting/chair/order";
 import RehearsalBanner from "../../meeting/core/rehearsal-banner";
-import { NotInNotice } from "../../meeting/core/subject/item-marks";
-import { MarkedChanges } from "../../meeting/core/subject/marked-changes";
+import { NotInNotice } from "../../meeting/core/subject/item-badges";
 import { baseTextOf, repeatOf, subjectOf } from "../../meeting/core/subject/subjects";
+import { WordingDiff } from "../../meeting/core/subject/wording-diff";
 import { CancelVoteButton } from "../../meeting/core/vote/cancel-vote-button";
 import type { Viewer } from "../stop-actions";
 
@@ -55,9 +55,7 @@ export default function MeetingLine({ proposal, part, viewer, hasCancelButton, o
           <a href={`/p/${repeatVote.proposalId}`}>{officersText("repeated.open")}</a>
         </p>
       )}
-      {subject?.amendment && (
-        <MarkedChanges before={baseTextOf(subject.item, subject.amendment)} after={subject.text} />
-      )}
+      {subject?.amendment && <WordingDiff before={baseTextOf(subject.item, subject.amendment)} after={subject.text} />}
       {excluded.length > 0 && (
         <p class="row small">
           {text("excluded.list")}

@@ -27,7 +27,7 @@ export function WaitNotice({ electorate }: { electorate: Electorate | null }) {
 }
 
 /** Explains why a token vote has not opened although its start time has passed. */
-export default function ChainWait({ proposal: { id, startsAt, endsAt } }: { proposal: Schemas["Proposal"] }) {
+export default function ChainWaitNotice({ proposal: { id, startsAt, endsAt } }: { proposal: Schemas["Proposal"] }) {
   const start = startsAt ?? endsAt;
   const isDue = useNow(start) >= new Date(start);
   const { data } = useElectorate(isDue ? id : null);

@@ -48,7 +48,7 @@ function DelegateBallot({ holder: { delegate, delegateBallot } }: Pick<Props, "h
   );
 }
 
-export function NoVote({ proposal, holder: { block, balance, reason } }: Props) {
+export function NoWeightNotice({ proposal, holder: { block, balance, reason } }: Props) {
   const { decimals, minimum = "0" } = proposal.rules?.token ?? {};
   // With seconds and the zone, so that the holder can compare it with the time of a transfer.
   const time = intlFormatter("DateTimeFormat", { dateStyle: "medium", timeStyle: "long" }).format(new Date(block.time));

@@ -14,10 +14,10 @@ import { useStore } from "../../../store";
 import { safeLink } from "../../../wallet/app-links";
 import { isInSafe } from "../../../wallet/safe/frame";
 import { connect, connectedWallet, disconnect, reconnect } from "../../../wallet/wallet";
-import type { BallotProps } from "../kind/vote-kind";
+import type { CustomBallotProps } from "../kind/vote-kind";
 import { type CastBallot, signedBallots } from "../vote/cast/send-ballot";
 import { useElectorate, WaitNotice } from "./chain-wait";
-import { HolderWeight, NoVote } from "./holder-facts";
+import { HolderWeight, NoWeightNotice } from "./holder-facts";
 import { NoWalletNotice } from "./no-wallet-notice";
 import { useIsReplaced } from "./use-is-replaced";
 import { hasVote, useSigner } from "./use-signer";
@@ -25,7 +25,7 @@ import { hasVote, useSigner } from "./use-signer";
 const text = messages<typeof import("../../../i18n/token-vote.en.json")>("token-vote");
 
 /** The ballot of a token holder in an open vote. It needs a wallet, but neither an account nor a membership. */
-export default function HolderVote(props: BallotProps) {
+export default function HolderVote(props: CustomBallotProps) {
   const { proposal, options, onReady } = props;
   const { data, problem, reload } = useElectorate(proposal.id);
   const status = useGet(account.value && data?.state === "READY" ? "/api/v1/proposals/{id}/ballot/status" : null, {
@@ -66,7 +66,7 @@ function WalletBallot({
   options,
   onCast,
   session,
-}: BallotProps & { session: Schemas["BallotStatus"] | null }) {
+}: CustomBallotProps & { session: Schemas["BallotStatus"] | null }) {
   const { id } = proposal;
   const [saved, setSaved] = useState(() => signedBallots(id));
   // A locked wallet does not reveal its address, so the last known one is used.
@@ -94,7 +94,7 @@ function WalletBallot({
       {isReplaced && <Notice>{text("replaced")}</Notice>}
       {holder && !hasVote(holder) && ballot === null ? (
         <>
-          <NoVote proposal={proposal} holder={holder} />
+          <NoWeightNotice proposal={proposal} holder={holder} />
           {options}
         </>
       ) : (

@@ -5,7 +5,7 @@ import type { Rules } from "../../../rules/presets";
 import { ordinaryVote, type VoteKind } from "../kind/vote-kind";
 import { TokenVoters } from "./token-voters";
 
-const ChainWait = lazy(() => import("./chain-wait"), ["token-vote"], null, "at-once");
+const ChainWaitNotice = lazy(() => import("./chain-wait"), ["token-vote"], null, "at-once");
 const HolderVote = lazy(() => import("./holder-vote"), ["token-vote"], <Skeleton rows={2} lines={2} />, "at-once");
 
 /** A vote whose weights are the balances of an ERC-20 token, and whose ballots are signed by wallets. */
@@ -27,7 +27,7 @@ export function tokenVote(proposal: Schemas["Proposal"], token: NonNullable<Rule
     streamsOwnBallot: false,
     ranksBallots: true,
     voters: (electorate) => <TokenVoters {...token} symbol={weightUnit} block={electorate?.block?.number} />,
-    openingNotice: (state === "PENDING" || state === "ACTIVE") && <ChainWait proposal={proposal} />,
+    openingNotice: (state === "PENDING" || state === "ACTIVE") && <ChainWaitNotice proposal={proposal} />,
     Ballot: HolderVote,
   };
 }

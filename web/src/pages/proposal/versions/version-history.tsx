@@ -11,7 +11,7 @@ import type { WeightScale } from "../../../i18n/weights";
 import type { LoadedList } from "../../../loaded";
 import { votingSentences } from "../../../rules/voting-sentences";
 import { describeAction } from "../actions/action-text";
-import { ReservedSpace } from "../reserved-space";
+import { LoadingPlaceholder } from "../loading-placeholder";
 import { TextDiff } from "./text-diff";
 
 const text = messages<typeof import("../../../i18n/versions.en.json")>("versions");
@@ -34,7 +34,7 @@ export default function VersionHistory({ proposal, zone }: Props) {
   const versions = useList("/api/v1/proposals/{id}/versions", { path: { id: proposal.id } });
   const texts = new Set(versions.data?.map(({ content }) => `${content.title}\n${content.body}`)).size;
   if (texts < 2 && !versions.hasMore) {
-    return (versions.data ?? versions.problem) === null ? <ReservedSpace /> : null;
+    return (versions.data ?? versions.problem) === null ? <LoadingPlaceholder /> : null;
   }
   return (
     <Section title={text("title")}>

@@ -20,9 +20,7 @@ const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 const NoVoteReason = lazy(() => import("./no-vote-reason"), ["eligibility"], null);
 
 interface Props extends VoteProps {
-  /** Called when loading has finished. */
   onReady(): void;
-  /** Called when a ballot was stored. */
   onCast(revision: number): void;
 }
 

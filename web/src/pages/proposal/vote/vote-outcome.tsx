@@ -21,13 +21,13 @@ import type { VoteProps } from "../kind/vote-kind";
 import { signedBallots } from "./cast/send-ballot";
 import { CandidateProfiles, SealedOptions } from "./option-list";
 import { StoredBallot } from "./stored-ballot";
-import { WhoVotedHow } from "./voters/who-voted-how";
+import { PublicBallotsDisclosure } from "./voters/public-ballots-disclosure";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 /** How often to ask for the result. Counting takes a few seconds. */
 const POLL_INTERVAL_MS = 4000;
 
-const SecretOpening = lazy(() => import("./secret/secret-opening"), ["secret"], <Skeleton />);
+const SecretDecryptionStatus = lazy(() => import("./secret/secret-decryption-status"), ["secret"], <Skeleton />);
 const VoterList = lazy(() => import("./voters/voter-list"), [], <Skeleton />);
 const DelegatedVotes = lazy(() => import("./voters/delegated-votes"), [], null, "at-once");
 
@@ -62,7 +62,7 @@ export default function VoteOutcome({ proposal, kind, onQuorum }: Props) {
             <ResultView {...data} rules={rules ?? {}} scale={proposal} hall={kind.hall} />
           ) : isCounting && rules?.secret ? (
             <div class="stack">
-              <SecretOpening proposal={proposal} />
+              <SecretDecryptionStatus proposal={proposal} />
               <SealedOptions proposal={proposal} />
             </div>
           ) : isCounting ? (
@@ -94,9 +94,9 @@ export default function VoteOutcome({ proposal, kind, onQuorum }: Props) {
         )}
         {data && <CandidateProfiles proposal={proposal} />}
         {(data ? data.result.cast.ballots !== "0" : rules?.secret) && (
-          <WhoVotedHow proposal={proposal} kind={kind}>
+          <PublicBallotsDisclosure proposal={proposal} kind={kind}>
             {data && rules?.delegation?.depth !== "0" && <DelegatedVotes proposal={proposal} kind={kind} />}
-          </WhoVotedHow>
+          </PublicBallotsDisclosure>
         )}
         {data && data.result.eligible.voters !== "0" && (
           <Disclosure title={text("voters")}>{() => <VoterList proposal={proposal} kind={kind} />}</Disclosure>

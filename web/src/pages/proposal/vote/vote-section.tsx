@@ -17,7 +17,7 @@ import { MyVote } from "./my-vote";
 import { CandidateProfiles, OptionList } from "./option-list";
 import { UpcomingVote } from "./upcoming-vote";
 import { type LinkVoter, useVoter, VoterContext } from "./voter-context";
-import { WhoVotedHow } from "./voters/who-voted-how";
+import { PublicBallotsDisclosure } from "./voters/public-ballots-disclosure";
 
 const text = messages<typeof import("../../../i18n/vote.en.json")>("vote");
 
@@ -82,7 +82,7 @@ function VotePhase({ proposal, kind, onQuorum }: PhaseProps) {
       return live.tally && live.tally.ballots > 0 ? (
         <div class="vote">
           <LiveTally proposal={proposal} live={live} />
-          <WhoVotedHow proposal={proposal} kind={kind} />
+          <PublicBallotsDisclosure proposal={proposal} kind={kind} />
           <CandidateProfiles proposal={proposal} />
         </div>
       ) : (
@@ -123,13 +123,15 @@ function OpenVote({ proposal, kind, live }: VoteProps & { live: ReturnType<typeo
       {isKnown &&
         (isSecret ? (
           <SecretTurnout key={`turnout ${revision}`} id={proposal.id}>
-            <WhoVotedHow proposal={proposal} kind={kind} />
+            <PublicBallotsDisclosure proposal={proposal} kind={kind} />
           </SecretTurnout>
         ) : (
           <LiveTally proposal={proposal} live={live} />
         ))}
       {/* The key closes a list that does not have the voter's new ballot. */}
-      {isKnown && !isSecret && !!live.tally?.ballots && <WhoVotedHow key={revision} proposal={proposal} kind={kind} />}
+      {isKnown && !isSecret && !!live.tally?.ballots && (
+        <PublicBallotsDisclosure key={revision} proposal={proposal} kind={kind} />
+      )}
     </div>
   );
 }

@@ -53,7 +53,7 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
   const needsRoleConfirmation =
     elevatedRoles.length > 0 || list.preview.questions.some(({ parameter }) => parameter === "confirmRoles");
   const send =
-    needsRoleConfirmation && !list.reading.confirmRoles ? (
+    needsRoleConfirmation && !list.parseOptions.confirmRoles ? (
       <RoleQuestion list={list} elevatedRoles={elevatedRoles} />
     ) : (
       <p>
@@ -70,7 +70,7 @@ export function InvitationsPreview({ list, space, onSubmit, onInvited }: Props) 
       slug={space.slug}
       meanings={MEANINGS}
       action={({ row }) => row && hasDecimals && <InviteAnyway row={row} slug={space.slug} onInvited={onInvited} />}
-      send={send}
+      submitButton={send}
       weight={weightSum ? weight : undefined}
       format={space.token ? undefined : weight}
       people={text("preview.people")}

@@ -51,7 +51,7 @@ export function InviteForm({ managed, onSent }: { managed: ManagedSpace; onSent(
       previewed.current = body;
       return data;
     });
-  const send = async ({ reading: { corrections = [], ...reading }, preview }: PreviewedList) => {
+  const send = async ({ parseOptions: { corrections = [], ...reading }, preview }: PreviewedList) => {
     const query = {
       ...reading,
       addressless,

@@ -18,13 +18,13 @@ export type FormatWeight = (weight: string) => string;
 
 interface Props {
   preview: ListPreview;
-  /** The label of the row that counts people. */
-  people: string;
+  /** The label of the totals row that counts people. */
+  peopleLabel: string;
   /** Undefined where a list cannot give weights. */
   format: FormatWeight | undefined;
 }
 
-export function ChangeSummary({ preview: { change, rows }, people, format }: Props) {
+export function ChangeSummary({ preview: { change, rows }, peopleLabel, format }: Props) {
   const myId = useStore(account)?.id;
   const own = rows.find(({ userId, weight, weightBefore }) => userId && userId === myId && weight !== weightBefore);
   const { losing, changed, added } = byOutcome(rows);
@@ -40,7 +40,11 @@ export function ChangeSummary({ preview: { change, rows }, people, format }: Pro
             </tr>
           </thead>
           <tbody>
-            <Total name={people} before={formatNumber(change.peopleBefore)} after={formatNumber(change.peopleAfter)} />
+            <Total
+              name={peopleLabel}
+              before={formatNumber(change.peopleBefore)}
+              after={formatNumber(change.peopleAfter)}
+            />
             {format && (
               <Total
                 name={text("changes.total")}
@@ -58,9 +62,9 @@ export function ChangeSummary({ preview: { change, rows }, people, format }: Pro
           </strong>
         </p>
       )}
-      <People kind="losing" rows={losing} format={format} />
-      <People kind="changed" rows={changed} format={format} />
-      <People kind="added" rows={added} format={format} />
+      <ChangedPeople kind="losing" rows={losing} format={format} />
+      <ChangedPeople kind="changed" rows={changed} format={format} />
+      <ChangedPeople kind="added" rows={added} format={format} />
     </section>
   );
 }
@@ -82,7 +86,7 @@ interface PeopleProps {
 }
 
 /** A collapsible list, open for losses and for up to five changes. New people are also in the table above. */
-function People({ kind, rows, format = String }: PeopleProps) {
+function ChangedPeople({ kind, rows, format = String }: PeopleProps) {
   const [shown, setShown] = useState(PAGE_SIZE);
   return rows.length === 0 ? null : (
     <details open={kind === "losing" || (kind === "changed" && rows.length <= 5)}>

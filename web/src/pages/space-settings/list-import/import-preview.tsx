@@ -20,17 +20,14 @@ interface Props extends RowTableProps {
   people: string;
   format: FormatWeight | undefined;
   /** The submit button. It is shown once every question has an answer. */
-  send: ComponentChildren;
+  submitButton: ComponentChildren;
 }
 
-export function ImportPreview({ slug, meanings, summary, people, format, send, ...table }: Props) {
+export function ImportPreview({ slug, meanings, summary, people, format, submitButton, ...table }: Props) {
   const describeError = useDescribeError();
   const { list } = table;
-  const {
-    preview,
-    problem,
-    reading: { corrections = [] },
-  } = list;
+  const { preview, problem } = list;
+  const { corrections = [] } = list.parseOptions;
   const root = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a correction removes the field that had the focus
   useEffect(() => {
@@ -70,10 +67,10 @@ export function ImportPreview({ slug, meanings, summary, people, format, send, .
           {summary} {invalidRowCount > 0 && <strong>{text("mistakes", { count: invalidRowCount })}</strong>}
         </p>
       )}
-      {isAnswered && preview.people > 0 && <ChangeSummary preview={preview} people={people} format={format} />}
+      {isAnswered && preview.people > 0 && <ChangeSummary preview={preview} peopleLabel={people} format={format} />}
       {isAnswered && preview.people > 0 && (
         <fieldset class="stack list-send" disabled={list.isLoading}>
-          {send}
+          {submitButton}
         </fieldset>
       )}
     </div>

@@ -6,7 +6,7 @@ import { Select } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 import { formatWeight } from "../../../i18n/weights";
 import { columnName } from "./column-mapping";
-import { answerTo, type Question, subjectOf, toReading } from "./reading";
+import { answerTo, type ImportQuestion, subjectOf, toParseOptions } from "./parse-options";
 import type { PreviewedList } from "./use-import-preview";
 
 const text = messages<typeof import("../../../i18n/tables.en.json")>("tables");
@@ -15,7 +15,7 @@ const text = messages<typeof import("../../../i18n/tables.en.json")>("tables");
 const ONE_ROW = /^(total|title|person)-/;
 
 interface Props {
-  of: Question;
+  of: ImportQuestion;
   list: PreviewedList;
 }
 
@@ -23,7 +23,7 @@ interface Props {
 export function ImportQuestions({ list, slug }: { list: PreviewedList; slug: string }) {
   const all = list.questions.filter(({ parameter }) => parameter !== "confirmRoles");
   const groups = all.filter(({ parameter }) => parameter === "group");
-  const isAboutPerson = (one: Question) => subjectOf(one).startsWith("person-");
+  const isAboutPerson = (one: ImportQuestion) => subjectOf(one).startsWith("person-");
   const decimals = all.find(({ parameter }) => parameter === "weightDecimals");
   const count = Number(decimals?.answers[0]?.value);
   return all.length === 0 ? null : (
@@ -55,7 +55,7 @@ function QuestionSelect({ of, list }: Props) {
   const chosen =
     parameter === "column" && !list.isLoading
       ? `${column}:${subject}`
-      : (answerTo(of, list.reading) ?? of.chosen ?? "");
+      : (answerTo(of, list.parseOptions) ?? of.chosen ?? "");
   // Many encodings decode the sample alike. Keep only the first, which is the most common.
   const distinct = answers.filter(
     (one, i) => parameter !== "encoding" || answers.findIndex(({ shows }) => shows === one.shows) === i,
@@ -68,7 +68,7 @@ function QuestionSelect({ of, list }: Props) {
       name={`ask-${subject}`}
       label={label}
       value={chosen}
-      onChange={({ currentTarget }) => list.answer(toReading(of, currentTarget.value))}
+      onChange={({ currentTarget }) => list.answer(toParseOptions(of, currentTarget.value))}
     >
       {distinct.map((answer) => (
         <option key={answer.value} value={answer.value}>
@@ -84,7 +84,7 @@ function QuestionSelect({ of, list }: Props) {
   );
 }
 
-function Checkboxes({ legend, groups, list }: { legend: string; groups: Question[]; list: PreviewedList }) {
+function Checkboxes({ legend, groups, list }: { legend: string; groups: ImportQuestion[]; list: PreviewedList }) {
   return groups.length === 0 ? null : (
     <fieldset class="field choices">
       <legend>{legend}</legend>
@@ -108,7 +108,7 @@ function GroupCheckbox({ of, list }: Props) {
     <label class="choice">
       <input
         type="checkbox"
-        checked={(answerTo(of, list.reading) ?? of.chosen) === `${id}:USE`}
+        checked={(answerTo(of, list.parseOptions) ?? of.chosen) === `${id}:USE`}
         onChange={({ currentTarget }) => list.answer({ group: [`${id}:${currentTarget.checked ? "USE" : "SKIP"}`] })}
       />
       <span>

@@ -132,7 +132,7 @@ function CellForm({ row, cell, list }: { row: LeftOutRow; cell: Schemas["ListCel
   const [typed, setTyped] = useState(cell.text);
   const correct = (event: Event) => {
     event.preventDefault();
-    const { corrections = [] } = list.reading;
+    const { corrections = [] } = list.parseOptions;
     const last = corrections.filter((one) => one.row === cell.row && one.column === cell.column).pop() ?? cell;
     if (typed !== last.text) {
       list.answer({ corrections: [...corrections, { ...cell, text: typed }] });

@@ -5,41 +5,47 @@ import { fieldProblem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import type { DisplayError } from "../../../i18n/errors";
 import { describeFileError, readListFile, toBase64 } from "./list-file";
-import { FIRST_READING, keepAnswered, merge, type Question, type Reading } from "./reading";
+import {
+  applyAnswer,
+  type ImportQuestion,
+  INITIAL_PARSE_OPTIONS,
+  type ParseOptions,
+  withAnsweredQuestions,
+} from "./parse-options";
 
 export type ListPreview = Schemas["ListPreview"];
 
-/** An imported list with the server's preview. `reading` has the user's answers on how to parse it. */
+/** An imported list with the server's preview. `parseOptions` has the user's answers on how to parse it. */
 export interface PreviewedList {
-  reading: Reading;
+  parseOptions: ParseOptions;
   preview: ListPreview;
   /** The open questions and the answered ones, so that an answer can be changed. */
-  questions: Question[];
+  questions: ImportQuestion[];
   /** Whether the preview for a newer answer is still loading. */
   isLoading?: boolean;
   /** The error that made the last answer fail. */
   problem?: DisplayError;
-  /** Adds the answer to `reading` and reloads the preview. */
-  answer(change: Reading): Promise<void>;
+  /** Adds the answer to `parseOptions` and reloads the preview. */
+  answer(change: ParseOptions): Promise<void>;
 }
 
 /** `file` is in Base64. */
-type FetchPreview = (file: string, reading: Reading) => Promise<ListPreview>;
+type FetchPreview = (file: string, parseOptions: ParseOptions) => Promise<ListPreview>;
 
 export function useImportPreview(field: string) {
   const [list, setList] = useState<PreviewedList | null>(null);
   const latest = useRef(0);
   // The answers survive `clear`, until a different list is loaded.
-  const kept = useRef({ file: "", reading: FIRST_READING, questions: [] as Question[] });
+  const kept = useRef({ file: "", parseOptions: INITIAL_PARSE_OPTIONS, questions: [] as ImportQuestion[] });
   const load = async (fetchPreview: FetchPreview) => {
     const request = ++latest.current;
-    const { file, reading } = kept.current;
-    const preview = await fetchPreview(file, reading);
+    const { file, parseOptions } = kept.current;
+    const preview = await fetchPreview(file, parseOptions);
     if (request === latest.current) {
-      const questions = keepAnswered(kept.current.questions, preview.questions, reading);
+      const questions = withAnsweredQuestions(kept.current.questions, preview.questions, parseOptions);
       kept.current.questions = questions;
       const loaded: PreviewedList = {
-        reading,
+        parseOptions,
         preview,
         questions,
         answer: (change) => answer(fetchPreview, loaded, change),
@@ -47,21 +53,22 @@ export function useImportPreview(field: string) {
       setList(loaded);
     }
   };
-  const answer = async (fetchPreview: FetchPreview, before: PreviewedList, change: Reading) => {
-    const reading = merge(kept.current.reading, change);
-    kept.current.reading = reading;
-    setList({ ...before, reading, isLoading: true });
+  const answer = async (fetchPreview: FetchPreview, before: PreviewedList, change: ParseOptions) => {
+    const parseOptions = applyAnswer(kept.current.parseOptions, change);
+    kept.current.parseOptions = parseOptions;
+    setList({ ...before, parseOptions, isLoading: true });
     await load(fetchPreview).catch((problem) => {
-      if (kept.current.reading === reading) {
-        kept.current.reading = before.reading;
+      if (kept.current.parseOptions === parseOptions) {
+        kept.current.parseOptions = before.parseOptions;
         setList((shown) => shown && { ...before, problem });
       }
     });
   };
   const loadPreview = async (source: File | string, fetchPreview: FetchPreview) => {
     const file = await toBase64(await readListFile(field, source));
-    const reading = file === kept.current.file ? { ...kept.current.reading, confirmRoles: false } : FIRST_READING;
-    kept.current = { ...kept.current, file, reading };
+    const parseOptions =
+      file === kept.current.file ? { ...kept.current.parseOptions, confirmRoles: false } : INITIAL_PARSE_OPTIONS;
+    kept.current = { ...kept.current, file, parseOptions };
     await load(fetchPreview).catch((problem) => {
       const reason = describeFileError(problem);
       throw reason === null ? problem : fieldProblem(field, reason);

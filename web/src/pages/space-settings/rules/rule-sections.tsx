@@ -16,7 +16,7 @@ const text = messages<typeof import("../../../i18n/manage-rules.en.json")>("mana
 interface Props {
   /** The saved settings. */
   settings: SpaceSettings;
-  /** The settings as they are in the form now. */
+  /** The settings with the form's unsaved input. */
   chosen: SpaceSettings;
 
   scale: WeightScale;
@@ -34,7 +34,6 @@ const optionsOf = (field: keyof typeof VALUES, current: string) =>
     label: text.find(`${field}.${value}`) ?? value,
   }));
 
-/** Duration, quorum, visibility and delegation. */
 export function VotingSection({ settings, chosen }: Props) {
   const quorum = quorumChoiceOf(settings);
   const hasPercent = PERCENT_QUORUMS.some((kind) => kind === quorumChoiceOf(chosen).kind);
@@ -64,10 +63,7 @@ export function VotingSection({ settings, chosen }: Props) {
         name="settings.defaultRules.quorum"
         label={text("quorum")}
         value={quorum.kind}
-        options={kinds.map((kind) => ({
-          value: kind,
-          label: text(`quorum.${kind}`),
-        }))}
+        options={kinds.map((kind) => ({ value: kind, label: text(`quorum.${kind}`) }))}
       />
       <div hidden={!hasPercent}>
         <CountField
@@ -123,18 +119,15 @@ export function ProposingSection({ settings: { proposing, signOffs }, chosen, sc
         weight={proposing.threshold}
         scale={scale}
       />
-      <CountField
-        name="settings.proposing.openPerAuthor"
-        label={text("openPerAuthor")}
-        value={proposing.openPerAuthor}
-        isOptional
-      />
-      <CountField
-        name="settings.proposing.perAuthorPerDay"
-        label={text("perAuthorPerDay")}
-        value={proposing.perAuthorPerDay}
-        isOptional
-      />
+      {(["openPerAuthor", "perAuthorPerDay"] as const).map((limit) => (
+        <CountField
+          key={limit}
+          name={`settings.proposing.${limit}`}
+          label={text(limit)}
+          value={proposing[limit]}
+          isOptional
+        />
+      ))}
       <CountField name="settings.signOffs.count" label={text("signOffs")} value={signOffs.count} min={0} max={100} />
       <div hidden={chosen.signOffs.count === 0}>
         <MinRoleSelect name="settings.signOffs.role" label={text("signOffs.role")} value={signOffs.role} />

@@ -41,23 +41,22 @@ export function FinishedKey({ spaceName, code, shownAs: { size, threshold, certi
       {group && (
         <>
           <p>{text("fingerprint")}</p>
-          <p>
-            {text("group")}{" "}
-            <code class="trustee-code" dir="ltr">
-              {formatFingerprint(group)}
-            </code>
-          </p>
-          {logKey && (
-            <p>
-              {text("log-key")}{" "}
-              <code class="trustee-code" dir="ltr">
-                {formatFingerprint(logKey)}
-              </code>
-            </p>
-          )}
+          <Fingerprint label={text("group")} hash={group} />
+          {logKey && <Fingerprint label={text("log-key")} hash={logKey} />}
         </>
       )}
       <Disclosure title={text("sheet.whole")}>{() => <PrintedSheet spaceName={spaceName} code={code} />}</Disclosure>
     </>
+  );
+}
+
+function Fingerprint({ label, hash }: { label: string; hash: string }) {
+  return (
+    <p>
+      {label}{" "}
+      <code class="trustee-code" dir="ltr">
+        {formatFingerprint(hash)}
+      </code>
+    </p>
   );
 }

@@ -12,10 +12,10 @@ import { TrusteeList } from "../../../connected/trustee-list";
 import { canHash } from "../../../crypto/sha256";
 import { formatDate } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
-import { NameTrustees } from "./name-trustees";
+import { AppointTrusteesForm } from "./appoint-trustees-form";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
-const MyPart = lazy(() => import("./my-part"), [], null);
+const TrusteeCeremony = lazy(() => import("./trustee-ceremony"), [], null);
 
 const ROUNDS = ["CERTIFICATE", "POLYNOMIAL", "SHARE"];
 
@@ -66,7 +66,7 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
         <p>
           {text(`${kind}.hint`, { needed: threshold, all: trustees.length, round: ROUNDS.indexOf(round ?? "") + 1 })}
         </p>
-        {isMine && (canHash() ? <MyPart {...props} /> : <Notice>{text("needs-https")}</Notice>)}
+        {isMine && (canHash() ? <TrusteeCeremony {...props} /> : <Notice>{text("needs-https")}</Notice>)}
         <TrusteeList
           of={trustees.map((one) => ({
             userId: one.userId,
@@ -76,11 +76,11 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
           }))}
         />
         {replaced && (
-          <NameTrustees
+          <AppointTrusteesForm
             key={replaced}
             spaceId={space.id}
             replacing={{ userIds: trustees.map((one) => one.userId), replaced, threshold }}
-            onNamed={() => {
+            onAppointed={() => {
               setReplaced(null);
               reload();
             }}

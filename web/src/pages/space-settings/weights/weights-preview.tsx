@@ -64,7 +64,7 @@ export function WeightsPreview({ list, space }: Props) {
       format={format}
       people={text("members")}
       summary={rows.length === 0 ? text("same") : ""}
-      send={applyButton}
+      submitButton={applyButton}
     />
   );
 }

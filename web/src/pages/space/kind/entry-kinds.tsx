@@ -2,23 +2,27 @@
 import type { Schemas } from "../../../api/types";
 import { lazy } from "../../../components/loading/lazy";
 import { VoteCard } from "../../../connected/vote-card";
-import { bySectionAndDate, type Position, positionOf } from "../entries";
+import { bySectionAndDate, type ListPosition, positionOf } from "../entries";
 import { type MeetingEntry, meetingEntries } from "../meeting/meeting-entries";
 import { MeetingRow } from "../meeting/meeting-row";
 
 const MeetingVoteCard = lazy(() => import("../../../connected/meeting-vote-card"), ["meeting-card"], null, "at-once");
 
 type Vote = Schemas["ProposalSummary"];
-export type Entry = (Position & { vote: Vote }) | MeetingEntry;
+export type SpaceListEntry = (ListPosition & { vote: Vote }) | MeetingEntry;
 
-export function entriesOf(votes: readonly Vote[], meetings: Schemas["MeetingSummary"][], now: number): Entry[] {
+export function entriesOf(
+  votes: readonly Vote[],
+  meetings: Schemas["MeetingSummary"][],
+  now: number,
+): SpaceListEntry[] {
   // Remove duplicates: a vote that closes between two page requests appears on both pages.
   const singles = new Map(votes.filter(({ meeting }) => !meeting).map((vote) => [vote.id, vote]));
   const ofVotes = [...singles.values()].map((vote) => ({ ...positionOf(vote), vote }));
   return [...meetingEntries(votes, meetings, now), ...ofVotes].sort(bySectionAndDate);
 }
 
-export function EntryCard({ entry, isMember }: { entry: Entry; isMember: boolean }) {
+export function EntryCard({ entry, isMember }: { entry: SpaceListEntry; isMember: boolean }) {
   return "vote" in entry ? (
     <VoteCard {...entry.vote} hidesState={entry.section !== "past"} saysNotVoted={isMember} />
   ) : (

@@ -30,7 +30,7 @@ interface Props {
   space: Schemas["Space"];
 }
 
-/** One change: who made it and when, and what it was before and after. */
+/** One entry of a space's change log: who made the change and when, and the values before and after. */
 export function ChangeCard({ of, space }: Props) {
   const { kind, changedBy, proposalId, userId, changedAt } = of;
   const [before, after] = [describe(of, space, "before"), describe(of, space, "after")];

@@ -1,10 +1,10 @@
 // Turns the meetings of a space, and their votes, into entries of its list.
 import type { Schemas } from "../../../api/types";
-import { type Position, positionOf } from "../entries";
+import { type ListPosition, positionOf } from "../entries";
 
 type Meeting = Schemas["MeetingSummary"];
 
-export interface MeetingEntry extends Position {
+export interface MeetingEntry extends ListPosition {
   title: string | null;
   isPostal: boolean;
   openVotes: string[];

@@ -8,7 +8,6 @@ export function partialSlug(typed: string): string {
   return slugify(typed).replace(/^-/, "").slice(0, MAX_LENGTH);
 }
 
-/** The final slug. */
 export function toSlug(typed: string): string {
   return partialSlug(typed).replace(/-$/, "");
 }

@@ -56,7 +56,7 @@ export default function TokenFields({ draft }: { draft: FormValues }) {
               />
               {/* Shown while typing: on leaving the field, it would move the button under the finger. */}
               {contract !== "" && !isComplete && <p role="status">{text("contract.form")}</p>}
-              {isComplete && <Lookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
+              {isComplete && <TokenLookup key={chain.id + contract} chainId={chain.id} contract={contract} />}
             </>
           )
         );
@@ -97,7 +97,7 @@ function FoundToken({ chainId, contract, totalSupply, decimals, weightDecimals, 
   );
 }
 
-function Lookup({ chainId, contract }: Schemas["SpaceToken"]) {
+function TokenLookup({ chainId, contract }: Schemas["SpaceToken"]) {
   const [result, setResult] = useState<Schemas["Token"] | Error | null>(null);
   const lookUp = useCallback(() => {
     setResult(null);

@@ -7,12 +7,12 @@ import type { Names } from "../../../audit/register/people-file";
 export type Audit = Schemas["Audit"] & { auditorLink: string };
 
 /** A vote or a meeting that has an archive. */
-export interface Subject {
+export interface AuditSubject {
   id: string;
   isMeeting: boolean;
 }
 
-export function downloadArchive({ auditorLink }: Audit, { id, isMeeting }: Subject): Promise<File> {
+export function downloadArchive({ auditorLink }: Audit, { id, isMeeting }: AuditSubject): Promise<File> {
   return isMeeting
     ? api.file("/api/v1/auditor-link/meetings/{id}/archive", { path: { id }, auditorLink })
     : api.file("/api/v1/proposals/{id}/ballots/export/archive", { path: { id }, auditorLink });

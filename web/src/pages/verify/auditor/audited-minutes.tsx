@@ -6,14 +6,20 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import type { Block } from "../../minutes/blocks";
-import { copyOf, savePage } from "../../proposal/audit/report/save-page";
+import { copyWithoutControls, savePage } from "../../proposal/audit/report/save-page";
 import { useLoaded } from "../use-loaded";
-import type { Audit, Subject } from "./audit-api";
+import type { Audit, AuditSubject } from "./audit-api";
 import { loadMinutes } from "./load-minutes";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 
-export default function AuditedMinutes({ audit, subject, archive }: { audit: Audit; subject: Subject; archive: File }) {
+interface Props {
+  audit: Audit;
+  subject: AuditSubject;
+  archive: File;
+}
+
+export default function AuditedMinutes({ audit, subject, archive }: Props) {
   const page = useRef<HTMLDivElement>(null);
   const minutes = useLoaded(() => loadMinutes(audit, subject, archive), archive);
   return (
@@ -24,7 +30,7 @@ export default function AuditedMinutes({ audit, subject, archive }: { audit: Aud
           <button
             type="button"
             class="button"
-            onClick={() => page.current && savePage(parts[0]?.title ?? "", copyOf(page.current))}
+            onClick={() => page.current && savePage(parts[0]?.title ?? "", copyWithoutControls(page.current))}
           >
             <Icon name="download" />
             {text("minutes.save")}

@@ -9,10 +9,10 @@ import { messages } from "../../../i18n/messages";
 import { daysOf, itemsOf } from "../../proposal/audit/links/audit-period";
 import { ReportButton } from "../../proposal/audit/report/report-button";
 import { ArchiveCheck } from "../archive-check";
-import { checkArchive, expecting, isSound } from "../check-archive";
-import type { SoundArchive } from "../people/archived-receipt";
+import { checkArchive, hasPassedChecks, requireArchiveOf } from "../check-archive";
+import type { VerifiedArchive } from "../people/archived-receipt";
 import { useLoaded } from "../use-loaded";
-import { type Audit, downloadArchive, loadVoterNames, type Subject } from "./audit-api";
+import { type Audit, type AuditSubject, downloadArchive, loadVoterNames } from "./audit-api";
 import { WeightChanges } from "./weight-changes";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
@@ -80,7 +80,13 @@ export default function AuditedPeriod({ audit }: { audit: Audit }) {
   );
 }
 
-function ItemCheck({ audit, subject, onDone }: { audit: Audit; subject: Subject; onDone(hasPassed: boolean): void }) {
+interface ItemCheckProps {
+  audit: Audit;
+  subject: AuditSubject;
+  onDone(hasPassed: boolean): void;
+}
+
+function ItemCheck({ audit, subject, onDone }: ItemCheckProps) {
   const loaded = useLoaded(() => downloadArchive(audit, subject), subject.id);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each failure is reported once
   useEffect(() => void (loaded.problem && onDone(false)), [loaded.problem]);
@@ -89,9 +95,9 @@ function ItemCheck({ audit, subject, onDone }: { audit: Audit; subject: Subject;
       {(archive) => (
         <ArchiveCheck
           source={archive}
-          isOfLog={expecting(subject.id, subject.isMeeting)}
-          isPart
-          onChecked={(checked) => onDone(checked !== null && isSound(checked.verified))}
+          shouldCheckLog={requireArchiveOf(subject.id, subject.isMeeting)}
+          isCompact
+          onChecked={(checked) => onDone(checked !== null && hasPassedChecks(checked.verified))}
         />
       )}
     </Await>
@@ -99,15 +105,15 @@ function ItemCheck({ audit, subject, onDone }: { audit: Audit; subject: Subject;
 }
 
 /** The checked archive of a vote, or of its meeting. */
-async function archiveOf(audit: Audit, voteId: string): Promise<SoundArchive | "failed" | null> {
+async function archiveOf(audit: Audit, voteId: string): Promise<VerifiedArchive | "failed" | null> {
   const id = audit.meetings.find(({ voteIds }) => voteIds.includes(voteId))?.id ?? voteId;
   const subject = itemsOf(audit).find((item) => item.id === id && !item.canceled);
   if (!subject) {
     return null;
   }
   const source = await downloadArchive(audit, subject);
-  const checked = await checkArchive(source, expecting(id, subject.isMeeting), () => {});
-  if (typeof checked === "string" || !isSound(checked.verified)) {
+  const checked = await checkArchive(source, requireArchiveOf(id, subject.isMeeting), () => {});
+  if (typeof checked === "string" || !hasPassedChecks(checked.verified)) {
     return "failed";
   }
   // If the names fail to load, the verdict shows the voter's id instead.

@@ -3,7 +3,7 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
-import type { Audit, Subject } from "./audit-api";
+import type { Audit, AuditSubject } from "./audit-api";
 import { WeightChanges } from "./weight-changes";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
@@ -16,7 +16,7 @@ const AuditedMinutes = lazy(
 );
 
 /** The minutes of a vote or a meeting, and the changes of weights. */
-export default function AuditedRecords(props: { audit: Audit; subject: Subject; archive: File }) {
+export default function AuditedRecords(props: { audit: Audit; subject: AuditSubject; archive: File }) {
   return (
     <>
       <Section title={text("minutes")}>

@@ -8,7 +8,7 @@ import { Page } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
 import type { PageProps } from "../../../shell/router";
 import { DownloadedArchive } from "../downloaded-archive";
-import { type Audit, downloadArchive, loadVoterNames, type Subject } from "./audit-api";
+import { type Audit, type AuditSubject, downloadArchive, loadVoterNames } from "./audit-api";
 import { useAuditorLink } from "./use-auditor-link";
 
 const text = messages<typeof import("../../../i18n/check.en.json")>("check");
@@ -50,7 +50,7 @@ export default function AuditorPage({ params: { id } }: PageProps) {
   );
 }
 
-function AuditedSubject({ audit, subject }: { audit: Audit; subject: Subject }) {
+function AuditedSubject({ audit, subject }: { audit: Audit; subject: AuditSubject }) {
   return (
     <DownloadedArchive
       {...subject}

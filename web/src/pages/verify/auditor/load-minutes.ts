@@ -8,7 +8,7 @@ import { messages } from "../../../i18n/messages";
 import type { Meeting } from "../../meeting/core/types";
 import type { DecidedVote, MinutesContext } from "../../minutes/minutes-document";
 import type { Participant } from "../../minutes/participants";
-import { type Audit, loadVoterNames, type Subject } from "./audit-api";
+import { type Audit, type AuditSubject, loadVoterNames } from "./audit-api";
 
 const text = messages<typeof import("../../../i18n/minutes.en.json")>("minutes");
 
@@ -19,7 +19,7 @@ const importMinutesBuilder = () => import("../../meeting/minutes/save-meeting-mi
 
 export async function loadMinutes(
   audit: Audit,
-  { id, isMeeting }: Subject,
+  { id, isMeeting }: AuditSubject,
   zip: File,
 ): Promise<Schemas["PdfDocument"][]> {
   const archive = await Archive.open(zip);
@@ -106,7 +106,7 @@ async function loadContext({ space }: Audit): Promise<MinutesContext> {
     now: new Date(),
     textBlocks,
     diffTexts,
-    trust: (await import("../../minutes/trust")).trust,
+    trust: (await import("../../minutes/trust")).trustSection,
   };
 }
 

@@ -14,25 +14,24 @@ import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
 import { Discrepancies } from "../../proposal/audit/discrepancies";
 import { FileField } from "./file-field";
-import type { PlacedReceipt } from "./place-receipt";
+import type { ReceiptLookup } from "./receipt-lookup";
 
 const text = messages<typeof import("../../../i18n/auditor.en.json")>("auditor");
 const checkText = messages<typeof import("../../../i18n/check.en.json")>("check");
 
-/** An archive that has passed its checks. */
-export interface SoundArchive {
+export interface VerifiedArchive {
   source: ArchiveSource;
   names: Names;
 }
 
 interface Props {
   /** The archive to look in; null if there is none for this vote, and "failed" if it does not pass its checks. */
-  find(voteId: string): Promise<SoundArchive | "failed" | null>;
+  find(voteId: string): Promise<VerifiedArchive | "failed" | null>;
   /** Whether the log or a fingerprint ties the archive to the platform. */
   isAnchored: boolean;
 }
 
-type Outcome = (PlacedReceipt & SoundArchive & { receipt: Schemas["Receipt"] }) | { refusal: string };
+type Outcome = (ReceiptLookup & VerifiedArchive & { receipt: Schemas["Receipt"] }) | { refusal: string };
 
 /** Lets an auditor check a member's receipt file against the archive of its vote or meeting. */
 export default function ArchivedReceipt({ find, isAnchored }: Props) {
@@ -46,7 +45,7 @@ export default function ArchivedReceipt({ find, isAnchored }: Props) {
     if (archive === "failed") {
       return { refusal: text("receipt.unsound") };
     }
-    const placed = archive && (await (await import("./place-receipt")).placeReceipt(kept, archive.source));
+    const placed = archive && (await (await import("./receipt-lookup")).findReceiptInArchive(kept, archive.source));
     return archive && placed
       ? { ...archive, ...placed, receipt: kept.receipt }
       : { refusal: text("receipt.elsewhere") };

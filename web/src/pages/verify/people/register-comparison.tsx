@@ -34,7 +34,7 @@ export function RegisterComparison({ rolls, names, onCompared }: Props) {
             onRead={(people, file) => setRegister(people && { people, file })}
           />
           <div class="stack" role="status">
-            {register && <Outcome rolls={rolls} names={names} onCompared={onCompared} {...register} />}
+            {register && <ComparisonResult rolls={rolls} names={names} onCompared={onCompared} {...register} />}
           </div>
         </div>
       </Section>
@@ -42,7 +42,7 @@ export function RegisterComparison({ rolls, names, onCompared }: Props) {
   );
 }
 
-function Outcome({ rolls, names, people, file, onCompared }: Props & { people: Person[]; file: string }) {
+function ComparisonResult({ rolls, names, people, file, onCompared }: Props & { people: Person[]; file: string }) {
   const compared = useMemo(
     () => rolls.map((roll) => ({ roll, all: compare(people, roll, names) })),
     [rolls, names, people],

@@ -35,10 +35,7 @@ export default function NewActionForm({ spaceId, scale, onAdd }: Props) {
         label={text("actions.kind")}
         value={[kind]}
         onChoose={(next) => setKind(next as Action["kind"])}
-        options={KINDS.map((value) => ({
-          value,
-          label: text(`kind.${value}`),
-        }))}
+        options={KINDS.map((value) => ({ value, label: text(`kind.${value}`) }))}
       />
       {kind === "MANUAL" && <TextArea name="description" label={text("manual")} required maxLength={5000} />}
       {kind === "ROLE" && (

@@ -7,7 +7,7 @@ import { requireWeight } from "../../../i18n/weight-input";
 import type { WeightScale } from "../../../i18n/weights";
 import { roleText } from "../../../rules/role-names";
 import { ROLES } from "../../../rules/roles";
-import { DAY } from "../time/duration";
+import { DAY_SECONDS } from "../time/duration";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 const actions = messages<typeof import("../../../i18n/actions.en.json")>("actions");
@@ -78,5 +78,7 @@ export function settingPatch({ setting = "", value = "" }: FormValues, scale: We
   if (WEIGHTS.includes(setting)) {
     return { [group]: { [name]: requireWeight("value", value, scale) } };
   }
-  return { [group]: { [name]: name === "role" ? value : Number(value) * (name.endsWith("Seconds") ? DAY : 1) } };
+  return {
+    [group]: { [name]: name === "role" ? value : Number(value) * (name.endsWith("Seconds") ? DAY_SECONDS : 1) },
+  };
 }

@@ -5,7 +5,7 @@ import type { WeightScale } from "../../../i18n/weights";
 import type { Rules, System } from "../draft-rules";
 import { effectiveRules } from "../draft-rules";
 import type { DraftValues } from "./draft-values";
-import { emptyValues, valuesOf } from "./draft-values";
+import { draftValuesOf, emptyValues } from "./draft-values";
 import { rescaled } from "./rescaled";
 
 /** Copies a published proposal to a draft. A correction keeps its dates and voter rules; a copy gets new ones. */
@@ -15,7 +15,10 @@ export function copyValues(
   scale: WeightScale,
   isCorrection: boolean,
 ): DraftValues {
-  const all = valuesOf(source.meeting ? { ...source, rules: outsideMeeting(source.rules ?? {}) } : source, settings);
+  const all = draftValuesOf(
+    source.meeting ? { ...source, rules: outsideMeeting(source.rules ?? {}) } : source,
+    settings,
+  );
   const isNotWithdrawn = (_: unknown, i: number) => !source.withdrawn?.includes(i + 1);
   const values = {
     ...all,

@@ -8,10 +8,10 @@ import type { Rules } from "../draft-rules";
 import { hasOptions, rulesForSystem, withSecrecy } from "../draft-rules";
 import { defaultDuration, endAfter, readDuration } from "../time/duration";
 import { toZonedInput } from "../time/time-zone";
-import type { Times } from "../time/times";
-import { timesOf, validateTimes, windowOf } from "../time/times";
+import type { VotingTimes } from "../time/times";
+import { timesOf, validateTimes, votingPeriodOf } from "../time/times";
 import { TEXT_LIMITS, validateLength } from "../validation";
-import type { Kind } from "../vote/option-values";
+import type { SystemOrElection } from "../vote/option-values";
 import { filledRows } from "../vote/option-values";
 import type { VoteValues } from "../vote/vote-values";
 import { choicesOf, isSecret, systemOf, validateVote, voteValuesOf, withMethod } from "../vote/vote-values";
@@ -38,7 +38,7 @@ export interface MotionFieldsProps {
   change(changed: Partial<MotionValues>): void;
 }
 
-export interface DraftValues extends MotionValues, Times {
+export interface DraftValues extends MotionValues, VotingTimes {
   /** Comma-separated, as typed: "garden, money". */
   labels: string;
   actions: Schemas["Action"][];
@@ -86,7 +86,7 @@ export function motionValuesOf(
   };
 }
 
-export function valuesOf(proposal: Schemas["Proposal"], settings: Settings): DraftValues {
+export function draftValuesOf(proposal: Schemas["Proposal"], settings: Settings): DraftValues {
   const { labels, actions, timelock } = proposal;
   const { delaySeconds, predecessorId } = timelock ?? {};
   return {
@@ -99,7 +99,7 @@ export function valuesOf(proposal: Schemas["Proposal"], settings: Settings): Dra
 }
 
 /** Switches the values to another kind of vote. An election defaults to secret and gets a default title. */
-export function withKind<T extends MotionValues>(values: T, system: Kind, settings: Settings): T {
+export function withKind<T extends MotionValues>(values: T, system: SystemOrElection, settings: Settings): T {
   const elects = system === "election";
   const next = { ...values, system };
   const isUntitled = ["", text("board.title")].includes(values.title);
@@ -133,18 +133,17 @@ export function motionOf(values: MotionValues, settings: Settings) {
 }
 
 /** Builds the request body from values that have passed validation. */
-export function contentOf(values: DraftValues, settings: Settings): DraftContent {
+export function draftContentOf(values: DraftValues, settings: Settings): DraftContent {
   const { labels, actions, timelock } = values;
   return {
     ...motionOf(values, settings),
     labels: parseLabels(labels),
-    ...windowOf(values, zoneOf(settings)),
+    ...votingPeriodOf(values, zoneOf(settings)),
     // A timelock without actions would be refused.
     ...(actions.length > 0 && { actions, ...(timelock && { timelock }) }),
   };
 }
 
-/** The errors in the text and the options. */
 export function validateMotion(values: MotionValues) {
   const body = bodyOf(values);
   return [body === "" ? null : validateLength("body", body, TEXT_LIMITS.body), ...validateVote(values)];

@@ -6,7 +6,7 @@ import type { Rules } from "../draft-rules";
 import { saveDuration } from "../time/duration";
 import type { DraftSession } from "./draft-session";
 import type { DraftValues } from "./draft-values";
-import { contentOf, validateDraft } from "./draft-values";
+import { draftContentOf, validateDraft } from "./draft-values";
 
 /** The interval is long, because each save on the server creates a version. */
 const AUTOSAVE_INTERVAL_MS = 60_000;
@@ -36,7 +36,7 @@ export function useDraftValues(
   };
   const save = async (moreRules: Rules = {}) => {
     const [sent, keyBefore] = [latest.values, key()];
-    const saved = await session.save(contentOf({ ...sent, rules: { ...sent.rules, ...moreRules } }, settings));
+    const saved = await session.save(draftContentOf({ ...sent, rules: { ...sent.rules, ...moreRules } }, settings));
     saveDuration(saved.id, sent.length, saved.endsAt);
     removeDraft(keyBefore);
     latest.values === sent ? forget() : change({});

@@ -77,5 +77,5 @@ export function describePublishError(
 }
 
 /** Whether too few of a space's trustees are still members. Its secret votes are then canceled at their start. */
-export const cannotOpen = ({ ready }: Schemas["Trustees"]): boolean =>
+export const hasTooFewTrustees = ({ ready }: Schemas["Trustees"]): boolean =>
   ready !== null && ready.trustees.filter(({ hasLeft }) => !hasLeft).length < ready.threshold;

@@ -3,14 +3,13 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/secret.en.json")>("secret");
 
-/** Tells the author of a secret vote who could still learn a choice, and what its totals can give away. */
-export default function SecretAdvice({
-  slug,
-  trustees: { ready, forming },
-}: {
+interface Props {
   slug: string;
   trustees: Schemas["Trustees"];
-}) {
+}
+
+/** Tells the author of a secret vote who could still learn a choice, and what its totals can give away. */
+export default function SecretAdvice({ slug, trustees: { ready, forming } }: Props) {
   return (
     <>
       <p>

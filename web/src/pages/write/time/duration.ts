@@ -2,11 +2,10 @@
 import type { Schemas } from "../../../api/types";
 import { readDraft, removeDraft, writeDraft } from "../../../components/form/drafts";
 
-/** One day, in seconds. */
-export const DAY = 86_400;
+export const DAY_SECONDS = 86_400;
 const HOUR_MS = 3_600_000;
 /** For spaces that set no duration. */
-const DEFAULT_DURATION_SECONDS = 7 * DAY;
+const DEFAULT_DURATION_SECONDS = 7 * DAY_SECONDS;
 
 type Settings = Schemas["SpaceSettings"];
 type Window = Pick<Schemas["Proposal"], "id" | "startsAt" | "endsAt">;
@@ -17,13 +16,15 @@ export function defaultDuration(settings: Settings): number {
 
 /** The space's default and some common durations, in seconds. */
 export function durationOptions(settings: Settings): number[] {
-  return [...new Set([defaultDuration(settings), 3 * DAY, 7 * DAY, 14 * DAY])].sort((a, b) => a - b);
+  return [...new Set([defaultDuration(settings), 3 * DAY_SECONDS, 7 * DAY_SECONDS, 14 * DAY_SECONDS])].sort(
+    (a, b) => a - b,
+  );
 }
 
 /** The end of a vote that begins at `start`. From one day up, it is rounded up to a memorable full hour. */
 export function endAfter(seconds: number, start: Date): Date {
   const end = start.getTime() + seconds * 1000;
-  return new Date(seconds < DAY ? end : Math.ceil(end / HOUR_MS) * HOUR_MS);
+  return new Date(seconds < DAY_SECONDS ? end : Math.ceil(end / HOUR_MS) * HOUR_MS);
 }
 
 const draftKey = (id: string) => `write/${id}/length`;

@@ -6,14 +6,14 @@ import { messages } from "../../../i18n/messages";
 import type { DraftFieldsProps } from "../draft/draft-values";
 import { zoneOf } from "../draft/draft-values";
 import { durationOptions } from "./duration";
-import { validateTimes, windowOf } from "./times";
+import { validateTimes, votingPeriodOf } from "./times";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 /** The duration of a vote with the times that follow from it, or a fixed end. */
 export function EndFields({ values, settings, change }: DraftFieldsProps) {
   const zone = zoneOf(settings);
-  const times = validateTimes(values, zone) ? null : windowOf(values, zone);
+  const times = validateTimes(values, zone) ? null : votingPeriodOf(values, zone);
   const lengths = new Set(durationOptions(settings).concat(values.length ?? []));
   return (
     <div class="stack tight">

@@ -9,7 +9,7 @@ import { fromZonedInput, toInstant, toZonedInput } from "./time-zone";
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 /** Times are in the space's time zone. */
-export interface Times {
+export interface VotingTimes {
   /** Empty if the vote opens when it is published. */
   start: string;
   /** The duration in seconds; null if the vote has the fixed `end` instead. */
@@ -17,7 +17,7 @@ export interface Times {
   end: string;
 }
 
-export function timesOf({ startsAt, endsAt }: Schemas["Proposal"], length: number | null, zone: string): Times {
+export function timesOf({ startsAt, endsAt }: Schemas["Proposal"], length: number | null, zone: string): VotingTimes {
   return {
     start: startsAt ? toZonedInput(new Date(startsAt), zone) : "",
     length,
@@ -26,13 +26,13 @@ export function timesOf({ startsAt, endsAt }: Schemas["Proposal"], length: numbe
 }
 
 /** When the vote opens and closes if it is published now. */
-export function windowOf({ start, length, end }: Times, zone: string, now = new Date()) {
+export function votingPeriodOf({ start, length, end }: VotingTimes, zone: string, now = new Date()) {
   const startsAt = start ? fromZonedInput(start, zone) : null;
   const endsAt = length === null ? fromZonedInput(end, zone) : endAfter(length, startsAt ?? now);
   return { startsAt: startsAt && toInstant(startsAt), endsAt: toInstant(endsAt) };
 }
 
-export function validateTimes(times: Times, zone: string, now = new Date()) {
+export function validateTimes(times: VotingTimes, zone: string, now = new Date()) {
   // Browsers let people type years of up to six digits.
   const isTime = (typed: string) => /^[1-9]\d{3}-/.test(typed);
   const unreadable =
@@ -41,7 +41,7 @@ export function validateTimes(times: Times, zone: string, now = new Date()) {
   if (unreadable) {
     return unreadable;
   }
-  const { startsAt, endsAt } = windowOf(times, zone, now);
+  const { startsAt, endsAt } = votingPeriodOf(times, zone, now);
   const opens = startsAt ? Date.parse(startsAt) : now.getTime();
   return (
     errorIf(opens < now.getTime(), "startsAt", text("rule.future")) ??

@@ -3,7 +3,7 @@ import { messages } from "../../../i18n/messages";
 import type { DraftFieldsProps } from "../draft/draft-values";
 import { withKind } from "../draft/draft-values";
 import { OTHER_SYSTEMS } from "../draft-rules";
-import type { Kind } from "./option-values";
+import type { SystemOrElection } from "./option-values";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
@@ -18,7 +18,7 @@ const GROUPS = [
 /** Picks yes or no, an election, or one of the other voting systems. */
 export function KindFields({ values, settings, change }: DraftFieldsProps) {
   const other = OTHER_SYSTEMS.find((system) => system === values.system);
-  const choose = (kind: Kind) => change(withKind(values, kind, settings));
+  const choose = (kind: SystemOrElection) => change(withKind(values, kind, settings));
   return (
     <>
       <fieldset class="templates">
@@ -41,16 +41,14 @@ export function KindFields({ values, settings, change }: DraftFieldsProps) {
   );
 }
 
-/** Picks among the other voting systems. It is absent for yes or no, and for an election. */
-export function SystemField({
-  path = "",
-  system,
-  onChange,
-}: {
+interface SystemFieldProps {
   path?: string;
-  system: Kind;
-  onChange(system: Kind): void;
-}) {
+  system: SystemOrElection;
+  onChange(system: SystemOrElection): void;
+}
+
+/** Picks among the other voting systems. It is absent for yes or no, and for an election. */
+export function SystemField({ path = "", system, onChange }: SystemFieldProps) {
   const other = OTHER_SYSTEMS.find((one) => one === system);
   return other ? (
     <Select
@@ -58,7 +56,7 @@ export function SystemField({
       label={text("system")}
       hint={text(`example.${other}`)}
       value={other}
-      onChange={({ currentTarget }) => onChange(currentTarget.value as Kind)}
+      onChange={({ currentTarget }) => onChange(currentTarget.value as SystemOrElection)}
     >
       {GROUPS.map(([name, systems]) => (
         <optgroup key={name} label={text(`system.${name}`)}>

@@ -6,7 +6,7 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { TEXT_LIMITS } from "../validation";
-import { type Kind, type OptionValues, withPastedOptions } from "./option-values";
+import { type OptionValues, type SystemOrElection, withPastedOptions } from "./option-values";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
@@ -17,7 +17,7 @@ const NO_PROFILE: Profile = { photo: null, statement: "" };
 interface Props {
   /** The prefix of the field names. */
   path?: string;
-  system: Kind;
+  system: SystemOrElection;
   value: OptionValues;
   onChange(value: OptionValues): void;
 }

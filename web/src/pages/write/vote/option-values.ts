@@ -10,7 +10,7 @@ import { parseAmount } from "./parse-amount";
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 /** A voting system, or "election", which is approval voting with a number of seats. */
-export type Kind = System | "election";
+export type SystemOrElection = System | "election";
 
 export const ELECTION_SWITCHES = ["majority", "second-round", "runoff", "none", "shuffled"] as const;
 const MAX_SEATS = 500;
@@ -54,7 +54,7 @@ export function withPastedOptions<T extends OptionValues>(values: T, at: number,
   return { ...values, choices: [...choices, ...names] };
 }
 
-export function validateOptions(system: Kind, values: OptionValues): (FieldProblem | null)[] {
+export function validateOptions(system: SystemOrElection, values: OptionValues): (FieldProblem | null)[] {
   const { choices, costs, budget, seats, most } = values;
   const filled = filledIndexes(values);
   const minOptions = system === "election" ? 1 : 2;

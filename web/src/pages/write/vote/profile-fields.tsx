@@ -9,18 +9,15 @@ import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
-export default function ProfileFields({
-  name,
-  field,
-  value,
-  onChange,
-}: {
+interface Props {
   name: string;
   /** The name of the statement's field. */
   field: string;
   value: Profile;
   onChange(changed: Partial<Profile>): void;
-}) {
+}
+
+export default function ProfileFields({ name, field, value, onChange }: Props) {
   const spaceId = useContext(SpaceIdContext);
   return (
     <>

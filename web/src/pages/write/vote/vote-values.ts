@@ -6,7 +6,7 @@ import { isElection, noneOption } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
 import { canBeSecret, hasOptions, type Rules, type System } from "../draft-rules";
 import { errorIf } from "../validation";
-import { filledRows, type Kind, type OptionValues, validateOptions } from "./option-values";
+import { filledRows, type OptionValues, type SystemOrElection, validateOptions } from "./option-values";
 import { parseAmount } from "./parse-amount";
 
 const text = messages<typeof import("../../../i18n/write.en.json")>("write");
@@ -15,7 +15,7 @@ const MAJORITY = { base: "FOR_AGAINST", comparison: "GT", numerator: "1", denomi
 const USUAL_SWITCHES = ["none", "shuffled", "runoff", "second-round"];
 
 export interface VoteValues extends OptionValues {
-  system: Kind;
+  system: SystemOrElection;
   secret: boolean;
   /** Whether an election offers "No"; null to decide by the number of candidates. */
   offersNo: boolean | null;

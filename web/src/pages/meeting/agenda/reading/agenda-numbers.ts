@@ -1,13 +1,13 @@
 // Gives the items of a pasted agenda their numbers: the secretary's own, and "2a" for a sub-item of item 2.
 
-import type { Mark } from "./line-marks";
+import type { ListMarker } from "./line-marks";
 
 const MAX_LENGTH = 12;
 
-/** An item as it stands in the text. */
-export interface Outlined {
+/** An item as it was pasted, before numbering. */
+export interface OutlineItem {
   title: string;
-  mark: Mark | null;
+  mark: ListMarker | null;
   /** Null for a main item. Sub-items with the same level are siblings. */
   level: string | null;
 }
@@ -20,12 +20,12 @@ export interface AgendaEntry {
 }
 
 /** Numbers the items. Keeps the pasted numbers unless they repeat; in that case renumbers from 1. */
-export function numbered(items: readonly Outlined[]): AgendaEntry[] {
+export function numberItems(items: readonly OutlineItem[]): AgendaEntry[] {
   const own = count(items, true);
   return new Set(own.map(({ number }) => number)).size === own.length ? own : count(items, false);
 }
 
-function count(items: readonly Outlined[], keepsOwn: boolean): AgendaEntry[] {
+function count(items: readonly OutlineItem[], keepsOwn: boolean): AgendaEntry[] {
   const entries: AgendaEntry[] = [];
   /** The most recent item at each open nesting level, outermost first. */
   let open: { level: string | null; at: number; count: number }[] = [];
@@ -44,14 +44,14 @@ function count(items: readonly Outlined[], keepsOwn: boolean): AgendaEntry[] {
 }
 
 /** "TOP 2.1" is a sub-item of "TOP 2". So are "2a" and "2b", while a lone "2a" was inserted after it. */
-function levelByNumber(items: readonly Outlined[], at: number): string | null {
+function levelByNumber(items: readonly OutlineItem[], at: number): string | null {
   const [, main, rest = ""] = /^(\d+)(\D.*)$/.exec(items[at]?.mark?.number ?? "") ?? [];
   const has = (number: string) => items.some(({ mark }) => mark?.number === number);
   const isSubItem = main && has(main) && (rest.startsWith(".") || has(`${main}b`));
   return isSubItem ? `number ${rest.split(".").length}` : null;
 }
 
-function subItemNumber(parent: string, own: string | null, mark: Mark | null, count: number): string {
+function subItemNumber(parent: string, own: string | null, mark: ListMarker | null, count: number): string {
   if (own !== null && /^\d+\D/.test(own)) {
     return own;
   }

@@ -1,10 +1,10 @@
 // Finds the possible marks (list numbers or bullets) of one line. `list-marks.ts` picks the real ones by context.
 
 /** `word` is any repeated word before a number, and `ordinal` a number in words. */
-export type MarkForm = "label" | "word" | "ordinal" | "digit" | "bare" | "dotted" | "time" | "letter" | "bullet";
+export type ListMarkerForm = "label" | "word" | "ordinal" | "digit" | "bare" | "dotted" | "time" | "letter" | "bullet";
 
-export interface Mark {
-  form: MarkForm;
+export interface ListMarker {
+  form: ListMarkerForm;
   /** Marks with the same style form one sequence. Examples: "a", "A", or the word before the number. */
   style: string;
   /** The number as the agenda shows it, such as "2a" or "IV". Empty for bullets and times. */
@@ -32,7 +32,7 @@ const BULLET =
 const pattern = (source: string) => new RegExp(`^(?:${source})`, "iu");
 
 /** The first group is the style, and the second the number. */
-const FORMS: [MarkForm, RegExp][] = [
+const FORMS: [ListMarkerForm, RegExp][] = [
   ["label", pattern(`()(?:${LABEL})${SIGN}(${COUNT}|${ARABIC_ORDINALS.join("|")})(?:${END}|\\s+|$)`)],
   ["digit", pattern(String.raw`()[(\[]?(\p{Nd}{1,2}(?: ?[a-z](?=\))|[a-z])?)(?:\.0(?:\s+|$)|,(?!\p{Nd})\s*|${END})`)],
   ["dotted", pattern(String.raw`()\(?(\p{Nd}{1,2}\.${NUMBER})(?:${END}|\s+|$)`)],
@@ -51,7 +51,7 @@ const FORMS: [MarkForm, RegExp][] = [
 export const withoutEmphasis = (title: string) => title.replace(/^(\*\*?)(\S.*?)\1/, "$2");
 
 /** All ways to read the start of a line as a mark, the likeliest first. */
-export function marksOf(line: string): Mark[] {
+export function possibleMarkersOf(line: string): ListMarker[] {
   const title = withoutEmphasis(line.replace(BULLET, ""));
   const marks = FORMS.flatMap(([form, start]) => {
     const [whole, style = "", number = ""] = start.exec(title) ?? [];
@@ -65,12 +65,16 @@ export function marksOf(line: string): Mark[] {
           title: title.slice(whole.length),
         }));
   });
-  const bullet: Mark = { form: "bullet", style: line[0] ?? "", number: "", count: 0, isCertain: true, title };
+  const bullet: ListMarker = { form: "bullet", style: line[0] ?? "", number: "", count: 0, isCertain: true, title };
   return BULLET.test(line) ? [marks.find(({ isCertain }) => isCertain) ?? bullet] : marks;
 }
 
 /** The possible positions of a typed number in its sequence: "i" is Roman 1 or the ninth letter. */
-function countsOf(form: MarkForm, style: string, typed: string): Pick<Mark, "style" | "number" | "count">[] {
+function countsOf(
+  form: ListMarkerForm,
+  style: string,
+  typed: string,
+): Pick<ListMarker, "style" | "number" | "count">[] {
   const number = typed.replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16)).replace(/^0(?=\d)| /g, "");
   const lower = number.toLowerCase();
   const roman = [...lower].reduce((sum, one, i) => {

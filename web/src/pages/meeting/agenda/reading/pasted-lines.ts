@@ -5,16 +5,16 @@ import { withoutEmphasis } from "./line-marks";
 const AGENDA =
   "(?:vorläufige |provisional |draft )?(?:agenda|tagesordnung)|traktanden|ordre du jour|orden del día|جدول (?:ال)?أعمال";
 /** Matches a line that only says "Agenda", in any supported language. */
-export const CAPTION = new RegExp(`^[# ]*(?:${AGENDA})\\s*:?$`, "i");
+export const AGENDA_CAPTION = new RegExp(`^[# ]*(?:${AGENDA})\\s*:?$`, "i");
 export const TITLE_LINE = new RegExp(`^(?:${AGENDA})\\s|[\\s:–—-](?:${AGENDA})\\s*:$|[:–—-]\\s*(?:${AGENDA})$`, "i");
 export const PAGE_NUMBER =
   /^(?:\p{L}+\.? \p{Nd}{1,2} \p{L}{2,3} \p{Nd}{1,2}|(?:\p{L}+\.? )?\p{Nd}{1,2} ?\/ ?\p{Nd}{1,2}|[-–] ?\p{Nd}{1,2} ?[-–])$/u;
 /** A line that was wrapped has at least this many characters. */
-export const FULL_LINE = 40;
+export const MIN_WRAPPED_LENGTH = 40;
 /** The width of a tab, in spaces. */
-export const TAB = 8;
+export const TAB_WIDTH = 8;
 
-export interface Line {
+export interface PastedLine {
   text: string;
   indent: number;
   /** Whether an empty line, a rule or a page break stands above it. */
@@ -22,17 +22,17 @@ export interface Line {
 }
 
 /** A line's role. "joined" continues the title above it, and "out" is left out of the agenda. */
-export type Role = "item" | "sub-item" | "joined" | "out";
+export type LineRole = "item" | "sub-item" | "joined" | "out";
 
 /** Whether a line breaks off in the middle of a word or sentence. */
-export const breaksOff = (text: string) =>
+export const endsMidSentence = (text: string) =>
   /(?:\p{L}[-\u00ad]|[,&])$/u.test(text) || (text.length >= 18 && /\s\p{Ll}{1,3}$/u.test(text));
 
 export const startsLower = (text: string) => /^[("“„«]?\p{Ll}/u.test(text);
 export const isSentence = (text: string) => /[,.!?،]$/.test(text);
 
 /** The lines that have a letter or digit, without the quoting of mails and spreadsheets. */
-export function linesOf(pasted: string): Line[] {
+export function linesOf(pasted: string): PastedLine[] {
   const rows = pasted
     .normalize()
     .replace(/[\ufb00-\ufb06\ufb50-\ufdff\ufe70-\ufefc]/g, (ligature) => ligature.normalize("NFKC"))
@@ -51,7 +51,7 @@ export function linesOf(pasted: string): Line[] {
     );
   const hasText = (row = "") => /[\p{L}\p{N}]/u.test(row);
   return rows.flatMap((row, i) => {
-    const indent = (/^\s*/.exec(row)?.[0] ?? "").replaceAll("\t", " ".repeat(TAB)).length;
+    const indent = (/^\s*/.exec(row)?.[0] ?? "").replaceAll("\t", " ".repeat(TAB_WIDTH)).length;
     return hasText(row)
       ? { text: withoutEmphasis(row.trim()), indent, followsGap: i > 0 && !hasText(rows[i - 1]) }
       : [];

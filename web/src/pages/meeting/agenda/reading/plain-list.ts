@@ -1,7 +1,14 @@
 // Reads an agenda whose main items have neither numbers nor bullets.
 
-import { INNER, type MarkedLine } from "./list-marks";
-import { breaksOff, FULL_LINE, isSentence, type Role, startsLower, TITLE_LINE } from "./pasted-lines";
+import { type MarkedLine, NESTED_LEVEL } from "./list-marks";
+import {
+  endsMidSentence,
+  isSentence,
+  type LineRole,
+  MIN_WRAPPED_LENGTH,
+  startsLower,
+  TITLE_LINE,
+} from "./pasted-lines";
 
 /** The level of the main items' marks (numbers or bullets). Null if only sub-items have marks, or no line has. */
 export function mainLevel(lines: readonly MarkedLine[]): string | null {
@@ -11,7 +18,9 @@ export function mainLevel(lines: readonly MarkedLine[]): string | null {
     return null;
   }
   // Bullets above a numbered list belong to the cover letter, unless they continue below the list.
-  const counted = marked.find(({ mark, indent, level }) => mark?.number && indent <= first.indent && level !== INNER);
+  const counted = marked.find(
+    ({ mark, indent, level }) => mark?.number && indent <= first.indent && level !== NESTED_LEVEL,
+  );
   const main = first.level === last.level || !counted ? first : counted;
   const titles = unmarkedTitles(lines, lines.indexOf(first), lines.indexOf(last));
   const before = titles.filter((line) => lines.indexOf(line) < lines.indexOf(first));
@@ -37,7 +46,7 @@ function unmarkedTitles(lines: readonly MarkedLine[], firstMark: number, lastMar
   const end = lines.findIndex(({ followsGap }, i) => followsGap && i > lastMark);
   return lines.filter(({ mark, text }, i) => {
     const above = lines[i - 1];
-    const continues = startsLower(text) || breaksOff(above?.text ?? "") || above?.mark?.title === "";
+    const continues = startsLower(text) || endsMidSentence(above?.text ?? "") || above?.mark?.title === "";
     return i >= begin && (end < 0 || i < end) && !mark && text !== "" && !continues;
   });
 }
@@ -55,7 +64,7 @@ export function withPlainTitles(lines: readonly MarkedLine[]): MarkedLine[] {
 }
 
 /** Each line is an item, unless it is the title of the list or was wrapped. Marked or indented ones are sub-items. */
-export function plainRoles(lines: readonly MarkedLine[]): Role[] {
+export function plainRoles(lines: readonly MarkedLine[]): LineRole[] {
   let item: MarkedLine | undefined;
   return lines.map((line, i) => {
     if (line.text === "" || (i === 0 && hasTitleLine(lines))) {
@@ -81,6 +90,7 @@ function hasTitleLine([first, ...rest]: readonly MarkedLine[]): boolean {
 
 function isWrapped({ text, mark, followsGap }: MarkedLine, above: string): boolean {
   const isCut =
-    /\p{L}[-\u00ad]$/u.test(above) || (above.length >= FULL_LINE && (breaksOff(above) || startsLower(text)));
+    /\p{L}[-\u00ad]$/u.test(above) ||
+    (above.length >= MIN_WRAPPED_LENGTH && (endsMidSentence(above) || startsLower(text)));
   return isCut && !mark && !followsGap;
 }

@@ -10,8 +10,8 @@ import { toast } from "../../../../components/overlay/toast";
 import { messages } from "../../../../i18n/messages";
 import type { Amendment, Item } from "../types";
 import type { LiveMeeting } from "../use-meeting";
-import { MarkedChanges } from "./marked-changes";
 import { hasOwnOptions } from "./subjects";
+import { WordingDiff } from "./wording-diff";
 
 const text = messages<typeof import("../../../../i18n/meeting.en.json")>("meeting");
 
@@ -108,7 +108,7 @@ function WordingFields({ item, start: latest, onOpen }: FieldsProps) {
       {latest.hash !== start.hash && (
         <div class="ballot-paper">
           <p class="quiet small">{text("amend.changed")}</p>
-          <MarkedChanges before={start} after={latest} />
+          <WordingDiff before={start} after={latest} />
         </div>
       )}
       <Field name="title" label={text("amend.title")} defaultValue={start.title} required />

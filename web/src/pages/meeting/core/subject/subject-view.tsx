@@ -2,21 +2,20 @@
 import { Badge } from "../../../../components/text/badge";
 import { messages } from "../../../../i18n/messages";
 import type { FloorVote } from "../types";
-import { NotInNotice } from "./item-marks";
+import { NotInNotice } from "./item-badges";
 import { ItemText } from "./item-text";
-import { MarkedChanges } from "./marked-changes";
 import { baseTextOf, hasOwnOptions, type Subject, withdrawnAmong } from "./subjects";
+import { WordingDiff } from "./wording-diff";
 
 const text = messages<typeof import("../../../../i18n/meeting.en.json")>("meeting");
 
-/** The number and title of the subject that the chair has called, and the kind of its vote. */
-export function SubjectHeading({
-  subject: { item, number, amendment },
-  vote,
-}: {
+interface SubjectHeadingProps {
   subject: Subject;
   vote: FloorVote | null;
-}) {
+}
+
+/** The number and title of the subject that the chair has called, and the kind of its vote. */
+export function SubjectHeading({ subject: { item, number, amendment }, vote }: SubjectHeadingProps) {
   return (
     <div class="subject-heading">
       <p class="above row">
@@ -38,7 +37,7 @@ interface TextProps {
 
 export function SubjectText({ subject: { item, amendment }, wording }: TextProps) {
   if (amendment) {
-    return <MarkedChanges before={baseTextOf(item, amendment)} after={amendment.text} />;
+    return <WordingDiff before={baseTextOf(item, amendment)} after={amendment.text} />;
   }
   const shown = wording ?? item.text;
   const withdrawn = wording?.withdrawn ?? withdrawnAmong(shown.choices, item);

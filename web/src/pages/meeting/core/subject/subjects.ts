@@ -16,7 +16,7 @@ export interface Subject extends Pick<Item, "id" | "text" | "voting" | "votes"> 
 }
 
 /** The number that the notice gives an item, such as "2a", or else its position. */
-export function numberOf({ items }: Pick<Meeting, "items">, item: Pick<Item, "id" | "number">): string {
+export function itemNumberOf({ items }: Pick<Meeting, "items">, item: Pick<Item, "id" | "number">): string {
   return item.number ?? formatNumber(items.findIndex(({ id }) => id === item.id) + 1);
 }
 
@@ -27,15 +27,15 @@ interface VoteEnding {
   noBallots?: boolean;
 }
 
-/** Whether a vote is void: canceled, or ended without a ballot. A void vote leaves its item undecided. */
-export function countsForNothing({ outcome, phase, noBallots = false }: VoteEnding): boolean {
+/** Whether a vote was canceled or ended without a ballot. Such a vote leaves its item undecided. */
+export function isVoidVote({ outcome, phase, noBallots = false }: VoteEnding): boolean {
   return noBallots || outcome === "CANCELED" || phase === "CANCELED";
 }
 
 /** The vote that decides a subject: the last one that is not void, or else the last one. */
-export function standingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes">): VoteState | undefined {
+export function decidingVoteOn(subjectId: string, { votes }: Pick<Floor, "votes">): VoteState | undefined {
   const own = votes.filter(({ itemId, amendmentId }) => (amendmentId ?? itemId) === subjectId);
-  return own.findLast((vote) => !countsForNothing(vote)) ?? own.at(-1);
+  return own.findLast((vote) => !isVoidVote(vote)) ?? own.at(-1);
 }
 
 /** The latest vote that repeats and so replaces this one. A second round does not replace a first round. */
@@ -43,12 +43,12 @@ export function repeatOf(id: string, { votes }: Pick<Item, "votes">): Schemas["M
   const at = votes.findIndex(({ proposalId }) => proposalId === id);
   const isRound = votes[at]?.kind === "SECOND_ROUND";
   const later = at < 0 ? [] : votes.slice(at + 1);
-  return later.findLast((vote) => !countsForNothing(vote) && (isRound || vote.kind !== "SECOND_ROUND"));
+  return later.findLast((vote) => !isVoidVote(vote) && (isRound || vote.kind !== "SECOND_ROUND"));
 }
 
 /** The winners of an item's last election, with those of its second round. */
 export function winnersOf({ votes }: Pick<Item, "votes">): string[] {
-  const decided = votes.filter((vote) => vote.outcome !== null && !countsForNothing(vote));
+  const decided = votes.filter((vote) => vote.outcome !== null && !isVoidVote(vote));
   const first = decided.findLast(({ kind }) => kind !== "SECOND_ROUND");
   return [...new Set([first, decided.at(-1)].flatMap((vote) => vote?.winners ?? []))];
 }
@@ -58,7 +58,7 @@ export function subjectOf(meeting: Meeting, id: string | null | undefined): Subj
     const amendment = item.amendments.find((one) => one.id === id) ?? null;
     if (item.id === id || amendment) {
       const { id: found, text, voting, votes } = amendment ?? item;
-      return { id: found, text, voting, votes, item, number: numberOf(meeting, item), position: i + 1, amendment };
+      return { id: found, text, voting, votes, item, number: itemNumberOf(meeting, item), position: i + 1, amendment };
     }
   }
   return null;

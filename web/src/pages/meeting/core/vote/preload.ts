@@ -3,7 +3,7 @@ import { loadMessages } from "../../../../i18n/messages";
 import type { Meeting } from "../types";
 
 /** Preloads the voting code, so that the attendees' phones do not all request it when a vote opens. */
-export function preloadCode({ state, items }: Meeting): void {
+export function preloadVotingCode({ state, items }: Meeting): void {
   if (state === "NOTICED") {
     const hasSecret = items.some(({ voting }) => voting?.rules?.secret);
     void Promise.allSettled([

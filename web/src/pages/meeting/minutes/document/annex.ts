@@ -1,19 +1,19 @@
 // The annex of the minutes: proof of notice, voting rules, what a verifier cannot check in each vote, and hashes.
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
-import { type Block, fitted, paragraphs, together } from "../../../minutes/blocks";
+import { type Block, keepTogether, paragraphs, splitLongCells } from "../../../minutes/blocks";
 import { meetingFacts } from "../../../minutes/meeting-facts";
-import { headed, proof, ruleList, rulesOf, secrecy } from "../../../minutes/minutes-document";
+import { proofSection, ruleList, rulesOf, secrecyRows, withHeading } from "../../../minutes/minutes-document";
 import { titleOf } from "../vote-labels";
 import {
   type CountedVote,
-  clockOf,
   countedVotes,
   formatMoment,
   heldAt,
   isDecisive,
+  joinSentences,
   type MeetingRecords,
-  sentences,
+  timeFormatterOf,
 } from "./records";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -21,13 +21,13 @@ const shared = messages<typeof import("../../../../i18n/minutes.en.json")>("minu
 
 const named = (name: string, value: string) => text("named", { name, value: value.replace(/\.$/, "") });
 
-export function annex(records: MeetingRecords): Block[] {
+export function annexBlocks(records: MeetingRecords): Block[] {
   const counted = countedVotes(records).filter(({ decided }) => isDecisive(decided));
   const blocks = [
-    ...together(headed(text("notice"), proofOfNotice(records))),
-    ...seal(records),
+    ...keepTogether(withHeading(text("notice"), proofOfNotice(records))),
+    ...hashSection(records),
     ...ruleList(shared("rules"), rules(counted)),
-    ...headed(text("annex.votes"), [
+    ...withHeading(text("annex.votes"), [
       ...paragraphs(records.lacksArchive && counted.length > 0 ? text("annex.no-archive") : ""),
       ...counted.flatMap((vote) => voteDetails(vote, records)),
     ]),
@@ -47,7 +47,7 @@ function proofOfNotice({ delivery, codes, context: { zone } }: MeetingRecords): 
   const { sent, recipients, lastSentAt } = delivery;
   return [
     ...paragraphs(
-      sentences(
+      joinSentences(
         text("notice.mailed", { number: sent, all: recipients }),
         lastSentAt && text("notice.last", { time: formatMoment(lastSentAt, zone) }),
         codes.members > 0 && text("notice.codes", { ...codes }),
@@ -72,7 +72,7 @@ function rules(votes: readonly CountedVote[]): string[] {
   const lines = [...groups].sort(
     ([one], [other]) => Number(other === text("rules.all")) - Number(one === text("rules.all")),
   );
-  return lines.flatMap(([scope, all]) => fitted([[named(scope, all.join(" "))]]).flat());
+  return lines.flatMap(([scope, all]) => splitLongCells([[named(scope, all.join(" "))]]).flat());
 }
 
 /** Names the votes in `having`. Uses only the item's number if all of that item's votes are included. */
@@ -94,21 +94,24 @@ function voteDetails({ item, vote, label, isRepeated, decided }: CountedVote, re
   const facts = meetingFacts(proposal, result, names, !isRepeated).filter(
     ([name]) => statement.length === 0 || name !== shared("paper"),
   );
-  const remarks = sentences(
-    ...inWords([...facts, ...secrecy(decided)]),
+  const remarks = joinSentences(
+    ...inWords([...facts, ...secrecyRows(decided)]),
     ...trust.map(({ text: words }) => words),
     !vote.declaration && !isRepeated && text("annex.proposed"),
   );
   // The hash of a result covers the hashes of the rules and of the voters.
   const lines = [...statement, remarks, `${shared("hash.result")}: ${result.resultHash}`];
-  return together([
-    ...paragraphs([titleOf(records.meeting, item), label, clockOf(records)(heldAt(vote))].join(" · "), "SUBHEADING"),
-    { type: "LIST", rows: fitted(lines.filter(Boolean).map((line) => [line])) },
+  return keepTogether([
+    ...paragraphs(
+      [titleOf(records.meeting, item), label, timeFormatterOf(records)(heldAt(vote))].join(" · "),
+      "SUBHEADING",
+    ),
+    { type: "LIST", rows: splitLongCells(lines.filter(Boolean).map((line) => [line])) },
   ]);
 }
 
 /** The hashes and the link to verify them. Empty for drafts and rehearsals, which have no archive. */
-function seal({ meeting: { id, origin }, record: { minutes }, context }: MeetingRecords): Block[] {
+function hashSection({ meeting: { id, origin }, record: { minutes }, context }: MeetingRecords): Block[] {
   if (!minutes || origin?.kind === "REHEARSAL") {
     return [];
   }
@@ -119,5 +122,8 @@ function seal({ meeting: { id, origin }, record: { minutes }, context }: Meeting
     [text("hash.notes"), minutes.notesHash],
     [text("hash.record"), minutes.recordHash],
   ];
-  return proof(hashes, `/verify?meeting=${id}`, context).map((block, i) => ({ ...block, keepWithPrevious: i > 0 }));
+  return proofSection(hashes, `/verify?meeting=${id}`, context).map((block, i) => ({
+    ...block,
+    keepWithPrevious: i > 0,
+  }));
 }

@@ -4,8 +4,8 @@ import { messages } from "../../../../i18n/messages";
 import { formatNumber } from "../../../../i18n/numbers";
 import { formatAmount, unitWeight, withUnit } from "../../../../i18n/weights";
 import { type Block, paragraphs, tables } from "../../../minutes/blocks";
-import { type Period, periodsOf, startOf, stopOf, timeOf } from "./periods";
-import { clockOf, countedVotes, endOf, type MeetingRecords, openingOf, sentences } from "./records";
+import { type AttendancePeriod, periodsOf, startOf, stopOf, timeOf } from "./periods";
+import { countedVotes, endOf, joinSentences, type MeetingRecords, openingTimeOf, timeFormatterOf } from "./records";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../../i18n/minutes.en.json")>("minutes");
@@ -48,12 +48,12 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
   const { meeting, record, journal, nameOf } = records;
   const periods = periodsOf(journal);
   const isPostal = meeting.details.form === "POSTAL";
-  const opened = Date.parse(openingOf(records));
+  const opened = Date.parse(openingTimeOf(records));
   const during = periodFormatter(records);
   const excluded = new Set(record.votes.flatMap((vote) => vote.excluded));
   const staysOf = (id: string) =>
     (periods.get(id) ?? []).filter((one) => one.from.kind === "IN" && stopOf(one) > opened);
-  const holderAttended = (proxy: Period, holder = proxy.from.holderId ?? "") =>
+  const holderAttended = (proxy: AttendancePeriod, holder = proxy.from.holderId ?? "") =>
     isPostal
       ? weights.has(holder)
       : staysOf(holder).some((stay) => startOf(stay) < stopOf(proxy) && startOf(proxy) < stopOf(stay));
@@ -64,7 +64,7 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
       const how = holderId
         ? text(holderAttended(one) ? "by" : "by.absent", { name: nameOf(holderId) })
         : text("present");
-      return sentences(how, during(one));
+      return joinSentences(how, during(one));
     });
     if (own.length === 0) {
       return isPostal && weights.get(id) ? [{ id, how: text("took-part"), standing: "present" }] : [];
@@ -83,14 +83,14 @@ function attendeesOf(records: MeetingRecords, weights: ReadonlyMap<string, bigin
 }
 
 /** Returns a formatter for a period's times. It omits them if the period covers the whole meeting. */
-function periodFormatter(records: MeetingRecords): (period: Period) => string {
-  const clock = clockOf(records);
-  const opened = Date.parse(openingOf(records));
+function periodFormatter(records: MeetingRecords): (period: AttendancePeriod) => string {
+  const clock = timeFormatterOf(records);
+  const opened = Date.parse(openingTimeOf(records));
   const closed = Date.parse(endOf(records.meeting) ?? "") || Number.POSITIVE_INFINITY;
   return (period) => {
     const from = startOf(period) > opened && clock(timeOf(period.from));
     const until = period.until && stopOf(period) < closed && clock(timeOf(period.until));
-    return sentences(
+    return joinSentences(
       from && (until ? text("span", { from, until }) : text("span.from", { from })),
       !from && until && text("span.until", { until }),
       (period.from.heldAt || period.until?.heldAt) && `(${shared("afterwards")})`,
@@ -112,7 +112,7 @@ function totals(people: Attendee[], weights: ReadonlyMap<string, bigint> | null,
   const weight = attending.reduce((sum, { id }) => sum + (weights?.get(id) ?? 0n), 0n);
   const outOf = (part: bigint, of: bigint, format: (amount: bigint) => string) =>
     of > 0n && part <= of ? text("of", { number: format(part), all: format(of) }) : format(part);
-  return sentences(
+  return joinSentences(
     text(records.meeting.details.form === "POSTAL" ? "totals.postal" : "totals", {
       present: attending.length - represented,
       represented,

@@ -16,7 +16,7 @@ const MAX_CONTEXT = 200;
 
 type Change = [before: string, after: string];
 
-export function changesOf(
+export function describeChanges(
   before: Item["text"],
   after: Item["text"],
   { diffTexts }: Pick<MinutesContext, "diffTexts">,

@@ -3,12 +3,12 @@ import { splitProfiles } from "../../../../ballots/candidates";
 import { fillsSeats } from "../../../../count/model";
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
-import { type Block, paragraphs, together } from "../../../minutes/blocks";
-import { baseTextOf, hasOwnOptions, numberOf } from "../../core/subject/subjects";
+import { type Block, keepTogether, paragraphs } from "../../../minutes/blocks";
+import { baseTextOf, hasOwnOptions, itemNumberOf } from "../../core/subject/subjects";
 import type { Amendment, Item } from "../../core/types";
 import { labelledVotes, titleOf } from "../vote-labels";
-import { changesOf } from "./changes";
-import { isDecisive, type MeetingRecords, sentences } from "./records";
+import { describeChanges } from "./changes";
+import { isDecisive, joinSentences, type MeetingRecords } from "./records";
 import { voteBlocks } from "./vote-blocks";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
@@ -25,7 +25,7 @@ const LINES_OF_A_PICTURE = 20;
 export function itemBlocks(item: Item, records: MeetingRecords): Block[] {
   const { meeting, votes } = records;
   const { original, amendments } = item;
-  const number = numberOf(meeting, item);
+  const number = itemNumberOf(meeting, item);
   const own = labelledVotes(item).filter(({ amendment }) => amendment === null);
   const hasTable = own.some(({ vote }) => {
     const decided = votes.get(vote.proposalId);
@@ -86,7 +86,7 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
   const fate = isByChair
     ? text("fate.unopposed")
     : state === "REFUSED" || state === "OUTDATED" || state === "WITHDRAWN"
-      ? sentences(text(`fate.${state}`), reason && text("reason", { reason }))
+      ? joinSentences(text(`fate.${state}`), reason && text("reason", { reason }))
       : state === "ADOPTED" || state === "REJECTED"
         ? ""
         : text("fate.open");
@@ -94,7 +94,7 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
   return keepWithResults(
     [
       ...heading,
-      ...changesOf(baseTextOf(item, amendment), amendment.text, records.context).flatMap((change) =>
+      ...describeChanges(baseTextOf(item, amendment), amendment.text, records.context).flatMap((change) =>
         paragraphs(change),
       ),
     ],
@@ -108,7 +108,7 @@ function amendmentBlocks(item: Item, amendment: Amendment, number: number, recor
  * results, and each result is kept on one page.
  */
 function keepWithResults(question: Block[], results: Block[][], reminder: Block[]): Block[] {
-  const whole = (blocks: Block[]) => (linesOf(blocks) <= MAX_LINES_TOGETHER ? together(blocks) : blocks);
+  const whole = (blocks: Block[]) => (linesOf(blocks) <= MAX_LINES_TOGETHER ? keepTogether(blocks) : blocks);
   const all = [...question, ...results.flat()];
   if (linesOf(all) <= MAX_LINES_TOGETHER || results.flat().length === 0) {
     return whole(all);
@@ -118,7 +118,7 @@ function keepWithResults(question: Block[], results: Block[][], reminder: Block[
   const first = results.slice(0, lead).flat();
   const start =
     linesOf([...question, ...first]) <= MAX_LINES_TOGETHER
-      ? together([...question, ...first])
+      ? keepTogether([...question, ...first])
       : [...whole(question), ...whole([...reminder, ...first])];
   return [...start, ...results.slice(lead).flatMap(whole)];
 }

@@ -3,13 +3,13 @@ import type { Schemas } from "../../../../api/types";
 import { language } from "../../../../i18n/language";
 import { messages } from "../../../../i18n/messages";
 import { formatNumber } from "../../../../i18n/numbers";
-import { type Block, paragraphs, together, volumes } from "../../../minutes/blocks";
+import { type Block, keepTogether, paragraphs, splitIntoDocuments } from "../../../minutes/blocks";
 import { signatures } from "../../../minutes/minutes-document";
-import { annex } from "./annex";
+import { annexBlocks } from "./annex";
 import { attendanceList } from "./attendance-list";
 import { itemBlocks } from "./item-blocks";
-import { opening } from "./opening";
-import { clockOf, endOf, formatMoment, type MeetingRecords, sentences } from "./records";
+import { openingBlocks } from "./opening";
+import { endOf, formatMoment, joinSentences, type MeetingRecords, timeFormatterOf } from "./records";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
@@ -23,8 +23,8 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
     ...closingBlocks(records),
     ...(kind === "document" ? linesToSign(records) : []),
   ]);
-  const parts = volumes([
-    ...opening(records),
+  const parts = splitIntoDocuments([
+    ...openingBlocks(records),
     ...attendanceList(records),
     ...section(
       text("agenda"),
@@ -33,7 +33,7 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
     // The signatures share their page with the end of the last item.
     ...closing.map((block) => ({ ...block, keepWithPrevious: true })),
     ...section(text("addenda"), addenda(records)),
-    ...annex(records),
+    ...annexBlocks(records),
   ]);
   return parts.map((blocks, i) => ({
     title: parts.length > 1 ? `${title} (${formatNumber(i + 1)}/${formatNumber(parts.length)})` : title,
@@ -43,13 +43,13 @@ export function meetingDocuments(records: MeetingRecords): Schemas["PdfDocument"
 }
 
 function section(heading: string, [first, ...others]: readonly Block[]): Block[] {
-  return first ? [...together([{ type: "SECTION", text: heading }, first]), ...others] : [];
+  return first ? [...keepTogether([{ type: "SECTION", text: heading }, first]), ...others] : [];
 }
 
 function closingBlocks(records: MeetingRecords): Block[] {
   const { meeting, context } = records;
   const { details, steps, noticedEndsAt } = meeting;
-  const clock = clockOf(records);
+  const clock = timeFormatterOf(records);
   const end = endOf(meeting);
   const resumptions = steps.flatMap(({ kind, at }, i) => {
     const ended = steps.slice(0, i).findLast((step) => step.kind === "ENDED");
@@ -59,7 +59,7 @@ function closingBlocks(records: MeetingRecords): Block[] {
   const lines =
     details.form === "POSTAL"
       ? [
-          sentences(
+          joinSentences(
             isExtended && text("extended", { time: formatMoment(noticedEndsAt, context.zone) }),
             end && text("closed.postal", { time: formatMoment(details.endsAt, context.zone) }),
           ),

@@ -2,24 +2,24 @@
 import { formatDate } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
 import { formatList } from "../../../../i18n/numbers";
-import { type Block, fitted, paragraphs } from "../../../minutes/blocks";
+import { type Block, paragraphs, splitLongCells } from "../../../minutes/blocks";
 import type { Meeting } from "../../core/types";
-import { proposedNotes, sentNotices, USUAL_DAYS } from "../notice-periods";
+import { proposedNotes, sentNotices, USUAL_NOTICE_DAYS } from "../notice-periods";
 import {
-  clockOf,
   countedVotes,
   formatMoment,
   isDecisive,
+  joinSentences,
   linesInForce,
   type MeetingRecords,
-  openingOf,
-  sentences,
+  openingTimeOf,
+  timeFormatterOf,
 } from "./records";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 const shared = messages<typeof import("../../../../i18n/minutes.en.json")>("minutes");
 
-export function opening(records: MeetingRecords): Block[] {
+export function openingBlocks(records: MeetingRecords): Block[] {
   const { meeting, context } = records;
   const { officers, changes } = officersOf(records);
   const rows = [
@@ -30,16 +30,16 @@ export function opening(records: MeetingRecords): Block[] {
     [text("tellers"), formatList(officers.tellerIds.map(records.nameOf))],
   ];
   const notes = meeting.notes || proposedNotes(meeting);
-  const time = formatMoment(openingOf(records), context.zone);
-  const opened = sentences(
+  const time = formatMoment(openingTimeOf(records), context.zone);
+  const opened = joinSentences(
     text(meeting.details.form === "POSTAL" ? "opened.postal" : "opened", { time }),
-    openingOf(records) !== meeting.details.startsAt && text("opened.early"),
+    openingTimeOf(records) !== meeting.details.startsAt && text("opened.early"),
   );
   return [
     { type: "EMPHASIS", text: context.spaceName },
     ...paragraphs(meeting.origin?.kind === "REHEARSAL" ? text("rehearsal") : ""),
     ...paragraphs(meeting.steps.some(({ kind }) => kind === "ADDENDUM") ? text("addenda.see") : ""),
-    { type: "FACTS", rows: fitted(rows.filter((row): row is string[] => Boolean(row[1]))) },
+    { type: "FACTS", rows: splitLongCells(rows.filter((row): row is string[] => Boolean(row[1]))) },
     { type: "SECTION", text: text("opening") },
     ...[opened, ...notices(records), secondMeeting(records), quorum(records), ...changes, notes].flatMap((line) =>
       paragraphs(line),
@@ -50,13 +50,13 @@ export function opening(records: MeetingRecords): Block[] {
 /** The officers at the opening, and a line for each later change. */
 function officersOf(records: MeetingRecords): { officers: Meeting["officers"]; changes: string[] } {
   const { meeting, nameOf } = records;
-  const start = Date.parse(openingOf(records));
+  const start = Date.parse(openingTimeOf(records));
   const named = meeting.steps.flatMap(({ at, officers }) => (officers ? [{ at, officers }] : []));
   const first = Math.max(
     0,
     named.findLastIndex(({ at }) => Date.parse(at) <= start),
   );
-  const clock = clockOf(records);
+  const clock = timeFormatterOf(records);
   return {
     officers: named[first]?.officers ?? meeting.officers,
     changes: named.slice(first + 1).map(({ at, officers: { chairId, secretaryId, tellerIds } }) =>
@@ -84,12 +84,12 @@ function notices({ meeting, context: { zone } }: MeetingRecords): string[] {
     };
     const parts = formatList((step.correction?.parts ?? []).map((part) => text(`part.${part}`)));
     const isOnlyDate = step.correction?.parts.every((part) => part === "START" || part === "END");
-    return sentences(
+    return joinSentences(
       i === 0 && text(isPostal ? "called.postal" : "called", values),
       i === 0 && details.convener && text("called.by", { name: details.convener.replace(/\.$/, "") }),
       i > 0 && setsDate && text("postponed", values),
       i > 0 && !(isOnlyDate && setsDate) && text("corrected", { ...values, parts }),
-      i === lastDate && days < USUAL_DAYS && text("called.short", { days: USUAL_DAYS }),
+      i === lastDate && days < USUAL_NOTICE_DAYS && text("called.short", { days: USUAL_NOTICE_DAYS }),
       step.text && text("reason", { reason: step.text.replace(/\s+/g, " ") }),
     );
   });
@@ -97,7 +97,7 @@ function notices({ meeting, context: { zone } }: MeetingRecords): string[] {
 
 function secondMeeting({ meeting: { origin }, firstMeetingAt, journal, context: { zone } }: MeetingRecords): string {
   const carried = linesInForce(journal).filter(({ carriedFrom }) => carriedFrom);
-  return sentences(
+  return joinSentences(
     origin?.kind === "SECOND_MEETING" &&
       (firstMeetingAt ? text("second.after", { date: formatDate(new Date(firstMeetingAt), zone) }) : text("second")),
     carried.length > 0 && text("second.proxies", { number: carried.length }),

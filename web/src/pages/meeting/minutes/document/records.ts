@@ -4,7 +4,7 @@ import { formatClock, formatDate } from "../../../../i18n/dates";
 import { intlFormatter } from "../../../../i18n/intl-cache";
 import { decidesNothing } from "../../../../results/result-summary";
 import type { DecidedVote, MinutesContext } from "../../../minutes/minutes-document";
-import { numberOf } from "../../core/subject/subjects";
+import { itemNumberOf } from "../../core/subject/subjects";
 import type { Item, Meeting } from "../../core/types";
 import { type LabelledVote, labelledVotes } from "../vote-labels";
 
@@ -42,7 +42,7 @@ export function countedVotes({ meeting, votes }: MeetingRecords): CountedVote[] 
     .flatMap((item) =>
       labelledVotes(item).flatMap((labelled) => {
         const decided = votes.get(labelled.vote.proposalId);
-        return decided ? [{ ...labelled, item, number: numberOf(meeting, item), decided }] : [];
+        return decided ? [{ ...labelled, item, number: itemNumberOf(meeting, item), decided }] : [];
       }),
     )
     .sort((one, other) => Date.parse(heldAt(one.vote)) - Date.parse(heldAt(other.vote)));
@@ -59,7 +59,7 @@ export const endOf = ({ state, steps }: Meeting): string | undefined =>
   state === "NOTICED" ? undefined : steps.findLast(({ kind }) => kind === "ENDED")?.at;
 
 /** When the meeting opened: the announced start, or its first decisive vote or its end if that was earlier. */
-export function openingOf(records: MeetingRecords): string {
+export function openingTimeOf(records: MeetingRecords): string {
   const { startsAt } = records.meeting.details;
   const first = countedVotes(records).find(({ decided }) => isDecisive(decided));
   const earliest = first ? heldAt(first.vote) : (endOf(records.meeting) ?? startsAt);
@@ -72,11 +72,11 @@ export function formatMoment(at: string, timeZone: string): string {
 }
 
 /** Returns a time formatter. It adds the date only for days other than the meeting's opening day. */
-export function clockOf(records: MeetingRecords): (at: string) => string {
+export function timeFormatterOf(records: MeetingRecords): (at: string) => string {
   const { zone } = records.context;
-  const day = formatDate(new Date(openingOf(records)), zone);
+  const day = formatDate(new Date(openingTimeOf(records)), zone);
   return (at) => (formatDate(new Date(at), zone) === day ? formatClock(new Date(at), zone) : formatMoment(at, zone));
 }
 
-/** Joins sentences with spaces, and skips falsy values. */
-export const sentences = (...all: (string | false | null | undefined)[]): string => all.filter(Boolean).join(" ");
+/** Skips falsy values. */
+export const joinSentences = (...all: (string | false | null | undefined)[]): string => all.filter(Boolean).join(" ");

@@ -9,15 +9,15 @@ import { formatScore, formatVotes } from "../../../../results/format";
 import { summarizeResult } from "../../../../results/result-summary";
 import { modelOfResult, type TallyViewModel } from "../../../../results/view-model";
 import { type Block, paragraphs, tables } from "../../../minutes/blocks";
-import { waysOf } from "../../../minutes/meeting-facts";
+import { votingMethodsOf } from "../../../minutes/meeting-facts";
 import type { DecidedVote } from "../../../minutes/minutes-document";
 import { resultTables } from "../../../minutes/result-tables";
-import { numberOf } from "../../core/subject/subjects";
+import { itemNumberOf } from "../../core/subject/subjects";
 import type { Item } from "../../core/types";
 import { proposedDeclaration } from "../declaration";
 import type { LabelledVote } from "../vote-labels";
 import { periodsOf, startOf, stopOf } from "./periods";
-import { clockOf, heldAt, isDecisive, type MeetingRecords, sentences } from "./records";
+import { heldAt, isDecisive, joinSentences, type MeetingRecords, timeFormatterOf } from "./records";
 
 const text = messages<typeof import("../../../../i18n/meeting-minutes.en.json")>("meeting-minutes");
 
@@ -27,40 +27,38 @@ type Vote = Schemas["MeetingVote"];
 export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingRecords): Block[] {
   const { vote, isRepeated } = labelled;
   const decided = records.votes.get(vote.proposalId);
-  const time = clockOf(records)(heldAt(vote));
+  const time = timeFormatterOf(records)(heldAt(vote));
   const chairDeclaration = vote.declaration && text("declared", { declaration: vote.declaration });
   if (vote.outcome === "CANCELED") {
     const reason = vote.cancelReason && text("reason", { reason: vote.cancelReason.replace(/\s+/g, " ") });
-    return [...paragraphs(sentences(text("canceled", { time }), reason)), ...paragraphs(chairDeclaration)];
+    return [...paragraphs(joinSentences(text("canceled", { time }), reason)), ...paragraphs(chairDeclaration)];
   }
   if (!decided || !isDecisive(decided)) {
     return paragraphs(
-      sentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), chairDeclaration),
+      joinSentences(text(decided || vote.noBallots ? "no-ballots" : "undecided", { time }), chairDeclaration),
     );
   }
-  const {
-    proposal,
-    result: { result, decidedBy },
-  } = decided;
+  const { proposal } = decided;
+  const { result, decidedBy } = decided.result;
   const model = modelOfResult(result, proposal.rules ?? {}, proposal);
   const { headline, why } = summarizeResult(result, decidedBy, model);
   if (isRepeated) {
     return paragraphs(
-      sentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), chairDeclaration),
+      joinSentences(text("repeated", { time, headline }), !result.sealed && scoresOf(model), chairDeclaration),
     );
   }
   const isMotion = result.system === "basic" || result.system === "optimistic";
   const isPlain = isMotion && !result.sealed && ["APPROVAL", "NO_SUPPORT"].includes(decidedBy);
   const winners = result.winners.map((choice) => result.scores[choice - 1]?.label ?? "");
   const proposed = proposedDeclaration(item, { ...labelled, vote: { ...vote, outcome: result.outcome, winners } });
-  const number = numberOf(records.meeting, item);
+  const number = itemNumberOf(records.meeting, item);
   return [
     ...paragraphs(vote.kind === "SECOND_ROUND" ? text("vote.round-on", { number }) : "", "SUBHEADING"),
-    ...paragraphs(sentences(procedure(decided, vote, time), majority(decided))),
+    ...paragraphs(joinSentences(procedure(decided, vote, time), majority(decided))),
     ...paragraphs(exclusions(vote, decided, records)),
     ...(isMotion ? [] : resultTables(result, model).flatMap(tables)),
     ...paragraphs(
-      sentences(
+      joinSentences(
         turnout(decided, isPlain && vote.excluded.length === 0),
         isMotion && !result.sealed && scoresOf(model),
         // State the result if the chair wrote a custom declaration, which might omit it.
@@ -76,12 +74,12 @@ export function voteBlocks(item: Item, labelled: LabelledVote, records: MeetingR
 function scoresOf({ system, scores, scoreScale }: TallyViewModel): string {
   const hasPoints = ["score", "borda", "copeland", "schulze", "quadratic"].includes(system);
   const format = (value: Ratio) => (hasPoints ? formatScore(value, scoreScale, 3) : formatVotes(value, scoreScale));
-  return sentences(...scores.map(({ label, value }) => text("named", { name: label, value: format(value) })));
+  return joinSentences(...scores.map(({ label, value }) => text("named", { name: label, value: format(value) })));
 }
 
 function procedure({ proposal, result }: DecidedVote, vote: Vote, time: string): string {
-  return sentences(
-    text(proposal.rules?.secret ? "held.secret" : "held.open", { ways: formatList(waysOf(proposal, result)) }),
+  return joinSentences(
+    text(proposal.rules?.secret ? "held.secret" : "held.open", { ways: formatList(votingMethodsOf(proposal, result)) }),
     vote.heldAt && text("held.afterwards", { time }),
     proposal.rules?.oneMemberOneVote && text("held.by-heads"),
   );
@@ -145,7 +143,7 @@ function exclusions(vote: Vote, { proposal, result: { result } }: DecidedVote, r
     return givers.length > 0 && text(`lapsed.${why}`, { names: formatList(givers) });
   };
   const isExcluded = (id: string) => vote.excluded.includes(id);
-  return sentences(
+  return joinSentences(
     vote.excluded.length > 0 && text("excluded", { names: formatList(vote.excluded.map(nameOf)) }),
     lapsed("excluded", isExcluded),
     proposal.meeting?.form !== "POSTAL" && lapsed("absent", (holder) => !isExcluded(holder) && !presentIds.has(holder)),

@@ -1,14 +1,14 @@
 // Unsaved edits of the minutes' notes. Each keeps the text that it replaces, to detect concurrent changes.
 import type { Meeting } from "../../core/types";
 
-export interface Edit {
+export interface NoteEdit {
   typed: string;
   /** The stored text when typing began. */
   read: string;
 }
 
 /** Edits by API field name: `notes`, `items.<id>` and `declarations.<id>`. */
-export type Edits = Record<string, Edit>;
+export type NoteEdits = Record<string, NoteEdit>;
 
 export function storedTexts({ notes, items }: Meeting): Record<string, string> {
   const votes = items.flatMap((item) => [...item.votes, ...item.amendments.flatMap((one) => one.votes)]);
@@ -20,7 +20,7 @@ export function storedTexts({ notes, items }: Meeting): Record<string, string> {
 }
 
 /** The edits that differ from what is stored. A draft of an earlier release has only the typed texts. */
-export function openEdits(draft: Record<string, Edit | string>, meeting: Meeting): Edits {
+export function unsavedEdits(draft: Record<string, NoteEdit | string>, meeting: Meeting): NoteEdits {
   return Object.fromEntries(
     Object.entries(storedTexts(meeting)).flatMap(([name, stored]) => {
       const kept = draft[name];
@@ -31,13 +31,13 @@ export function openEdits(draft: Record<string, Edit | string>, meeting: Meeting
 }
 
 /** The name of the first edit whose stored text has changed since typing began. */
-export function conflictIn(edits: Edits, meeting: Meeting): string | undefined {
+export function conflictIn(edits: NoteEdits, meeting: Meeting): string | undefined {
   const stored = storedTexts(meeting);
   return Object.entries(edits).find(([name, { read }]) => read !== stored[name])?.[0];
 }
 
-export function notesRequest(edits: Edits) {
-  const texts = (side: keyof Edit) => {
+export function notesRequest(edits: NoteEdits) {
+  const texts = (side: keyof NoteEdit) => {
     const below = (prefix: string) =>
       Object.fromEntries(
         Object.entries(edits).flatMap(([name, edit]) =>
@@ -51,7 +51,7 @@ export function notesRequest(edits: Edits) {
 }
 
 /** The edits left after `sent` was saved: text typed in the meantime, rebased on the saved text. */
-export function afterSaving(current: Edits, sent: Edits, saved: Meeting): Edits {
+export function afterSaving(current: NoteEdits, sent: NoteEdits, saved: Meeting): NoteEdits {
   const stored = storedTexts(saved);
   return Object.fromEntries(
     Object.entries(current).flatMap(([name, edit]) => {

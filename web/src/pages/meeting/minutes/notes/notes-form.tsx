@@ -6,7 +6,7 @@ import { toast } from "../../../../components/overlay/toast";
 import { Notice } from "../../../../components/page/notice";
 import { messages } from "../../../../i18n/messages";
 import { formatWeight } from "../../../../i18n/weights";
-import { countsForNothing } from "../../core/subject/subjects";
+import { isVoidVote } from "../../core/subject/subjects";
 import type { LiveMeeting } from "../../core/use-meeting";
 import { proposedDeclaration } from "../declaration";
 import { proposedNotes } from "../notice-periods";
@@ -97,7 +97,7 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
 /** Offers to note a missed quorum if the meeting held no vote, because only votes record the quorum. */
 function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; notes: Notes }) {
   const attendance = floor?.attendance;
-  const hasVoted = meeting.items.some((item) => labelledVotes(item).some(({ vote }) => !countsForNothing(vote)));
+  const hasVoted = meeting.items.some((item) => labelledVotes(item).some(({ vote }) => !isVoidVote(vote)));
   if (hasVoted || attendance?.quorumReached !== false) {
     return null;
   }

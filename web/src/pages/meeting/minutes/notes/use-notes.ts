@@ -4,14 +4,22 @@ import { api } from "../../../../api/client";
 import { Problem } from "../../../../api/problem";
 import { useDraft } from "../../../../components/form/drafts";
 import type { LiveMeeting } from "../../core/use-meeting";
-import { afterSaving, conflictIn, type Edit, type Edits, notesRequest, openEdits, storedTexts } from "./notes-edits";
+import {
+  afterSaving,
+  conflictIn,
+  type NoteEdit,
+  type NoteEdits,
+  notesRequest,
+  storedTexts,
+  unsavedEdits,
+} from "./notes-edits";
 
 export interface Notes {
   stored: Record<string, string>;
-  edits: Edits;
+  edits: NoteEdits;
   /** Whether another officer has changed one of the edited texts. */
   hasConflict: boolean;
-  edit(name: string, edit: Edit): void;
+  edit(name: string, edit: NoteEdit): void;
   /**
    * Saves the edits, and `defaultNotes` if the general notes are empty. Resolves to false if another officer has
    * changed one of the texts; the form then shows both versions.
@@ -20,12 +28,12 @@ export interface Notes {
 }
 
 export function useNotes({ meeting, apply }: LiveMeeting): Notes {
-  const [draft, setDraft] = useDraft<Record<string, Edit | string>>(`minutes/${meeting.id}`, {});
-  const edits = openEdits(draft, meeting);
+  const [draft, setDraft] = useDraft<Record<string, NoteEdit | string>>(`minutes/${meeting.id}`, {});
+  const edits = unsavedEdits(draft, meeting);
   const latest = useRef(edits);
   latest.current = edits;
   const path = { id: meeting.id };
-  const edit = (name: string, next: Edit) => setDraft({ ...latest.current, [name]: next });
+  const edit = (name: string, next: NoteEdit) => setDraft({ ...latest.current, [name]: next });
   const save = async (defaultNotes = "") => {
     const stored = meeting.notes ?? "";
     const { notes: { typed, read } = { typed: stored, read: stored } } = latest.current;

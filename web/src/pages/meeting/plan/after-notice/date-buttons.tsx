@@ -8,16 +8,16 @@ import { FormButton } from "../../../../components/form/form-button";
 import { messages } from "../../../../i18n/messages";
 import { toZonedInput } from "../../../write/time/time-zone";
 import { errorIf, throwIfInvalid } from "../../../write/validation";
-import { rethrowAt } from "../../agenda/item-values";
+import { rethrowWithFormFields } from "../../agenda/item-values";
 import { useSpaceFacts } from "../../agenda/with-space-facts";
 import { serverNow } from "../../core/clock";
 import type { LiveMeeting } from "../../core/use-meeting";
-import { reloading, requireTime } from "../../register/officer-input";
+import { reloadAndRethrow, requireTime } from "../../register/officer-input";
 import { useRegister } from "../../register/use-register";
 import { useSpaceZone } from "../../register/use-space-zone";
 import { explainRefusal } from "../plan-errors";
 import { hasPlace } from "../plan-facts";
-import { announceCorrection, Consequences, savePlan } from "../save-plan";
+import { announceCorrection, CorrectionConsequences, savePlan } from "../save-plan";
 import { postponed, storedPlan } from "../stored-plan";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -45,7 +45,9 @@ export function PostponeButton({ live }: Props) {
         errorIf(Date.parse(at) < serverNow(), "startsAt", writeText("rule.future")),
     ]);
     const plan = { ...postponed(storedPlan(meeting, facts), at), ...(place !== oldPlace && { place }) };
-    const saved = await savePlan(live, plan, reason).catch(rethrowAt((field) => field.replace("endsAt", "startsAt")));
+    const saved = await savePlan(live, plan, reason).catch(
+      rethrowWithFormFields((field) => field.replace("endsAt", "startsAt")),
+    );
     await announceCorrection(saved, register);
   };
   return (
@@ -68,7 +70,7 @@ export function PostponeButton({ live }: Props) {
         <Field name="place" label={text("place")} defaultValue={oldPlace} maxLength={500} required />
       )}
       <TextArea name="reason" label={text("reason")} rows={2} maxLength={5000} />
-      <Consequences meeting={meeting} register={register} newStart={newStart} />
+      <CorrectionConsequences meeting={meeting} register={register} newStart={newStart} />
     </FormButton>
   );
 }
@@ -97,7 +99,8 @@ export function CallOffButton({ live }: Props) {
   const { id, details } = live.meeting;
   const callOff = async ({ reason = "" }: FormValues) =>
     live.apply(
-      (await api.post("/api/v1/meetings/{id}/cancel", { path: { id }, body: { reason } }).catch(reloading(live))).data,
+      (await api.post("/api/v1/meetings/{id}/cancel", { path: { id }, body: { reason } }).catch(reloadAndRethrow(live)))
+        .data,
     );
   return (
     <FormButton

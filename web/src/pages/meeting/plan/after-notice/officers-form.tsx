@@ -6,12 +6,12 @@ import { toast } from "../../../../components/overlay/toast";
 import type { DisplayError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
 import { throwIfInvalid } from "../../../write/validation";
-import { rethrowAt } from "../../agenda/item-values";
-import { isSame } from "../../agenda/keep-stored";
+import { isSameJson } from "../../agenda/edited-fields";
+import { rethrowWithFormFields } from "../../agenda/item-values";
 import type { LiveMeeting } from "../../core/use-meeting";
-import { reloading } from "../../register/officer-input";
+import { reloadAndRethrow } from "../../register/officer-input";
 import { OfficerFields } from "../officer-fields";
-import { explainRefusal, planField, validateOfficers } from "../plan-errors";
+import { explainRefusal, planFormField, validateOfficers } from "../plan-errors";
 import type { Officers } from "../plan-facts";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -24,7 +24,7 @@ export function OfficersForm({ live }: { live: LiveMeeting }) {
   const [edit, setEdit] = useState<{ read: Officers; officers: Officers } | null>(null);
   const { read, officers } = edit ?? { read: meeting.officers, officers: meeting.officers };
   const save = async () => {
-    if (!isSame(read, meeting.officers)) {
+    if (!isSameJson(read, meeting.officers)) {
       setEdit(null);
       throw CHANGED_MEANWHILE;
     }
@@ -39,7 +39,7 @@ export function OfficersForm({ live }: { live: LiveMeeting }) {
       body: officers,
       ifMatch: etag,
     });
-    live.apply((await request.catch(reloading(live)).catch(rethrowAt(planField))).data);
+    live.apply((await request.catch(reloadAndRethrow(live)).catch(rethrowWithFormFields(planFormField))).data);
     setEdit(null);
     toast(text("officers.saved"));
   };

@@ -8,12 +8,12 @@ import type { WeightScale } from "../../../../i18n/weights";
 import { quorumSentence, votingSentences } from "../../../../rules/voting-sentences";
 import { zoneOf } from "../../../write/draft/draft-values";
 import { effectiveRules } from "../../../write/draft-rules";
+import { isSameJson } from "../../agenda/edited-fields";
 import type { ItemRequest, SpaceFacts } from "../../agenda/item-values";
-import { isSame } from "../../agenda/keep-stored";
-import { MarkedChanges } from "../../core/subject/marked-changes";
-import type { Register } from "../../register/use-register";
+import { WordingDiff } from "../../core/subject/wording-diff";
+import type { MemberRegister } from "../../register/use-register";
 import type { Plan } from "../stored-plan";
-import { changesOf, type Detail } from "./plan-changes";
+import { type Detail, planChangesOf } from "./plan-changes";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
 const writeText = messages<typeof import("../../../../i18n/write.en.json")>("write");
@@ -23,12 +23,12 @@ interface Props {
   after: Plan;
   facts: SpaceFacts;
   scale: WeightScale;
-  register: Register | undefined;
+  register: MemberRegister | undefined;
 }
 
 /** Lists the differences between two versions of a meeting's plan (details and agenda), with old values struck out. */
 export default function ChangeList({ before, after, facts, scale, register }: Props) {
-  const { details, items, isReordered, hasOtherOfficers } = changesOf(before, after);
+  const { details, items, isReordered, hasOtherOfficers } = planChangesOf(before, after);
   const names = (ids: readonly (string | null | undefined)[]) =>
     ids.map((id) => register?.byId.get(id ?? "")?.name ?? "…").join(", ");
   const officersOf = ({ officers }: Plan) =>
@@ -62,10 +62,10 @@ export default function ChangeList({ before, after, facts, scale, register }: Pr
       {items.map(({ before: old, after: item }, i) =>
         old && item ? (
           <Change key={i} label={headOf(item, after)}>
-            {!isSame(old.number, item.number) && (
+            {!isSameJson(old.number, item.number) && (
               <Replaced before={[headOf(old, before)]} after={[headOf(item, after)]} />
             )}
-            <MarkedChanges before={wordingOf(old)} after={wordingOf(item)} />
+            <WordingDiff before={wordingOf(old)} after={wordingOf(item)} />
             <Replaced before={termsOf(old)} after={termsOf(item)} />
           </Change>
         ) : (

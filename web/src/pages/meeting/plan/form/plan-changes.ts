@@ -1,8 +1,8 @@
 // Compares a corrected plan with the notice that was sent.
 
+import { isSameJson } from "../../agenda/edited-fields";
 import type { ItemRequest } from "../../agenda/item-values";
-import { isSame } from "../../agenda/keep-stored";
-import { USUAL_LENGTH } from "../plan-facts";
+import { DEFAULT_DURATION_MS } from "../plan-facts";
 import type { Plan } from "../stored-plan";
 
 const DETAILS = [
@@ -29,22 +29,22 @@ export interface PlanChanges {
   hasOtherOfficers: boolean;
 }
 
-export function changesOf(before: Plan, after: Plan): PlanChanges {
+export function planChangesOf(before: Plan, after: Plan): PlanChanges {
   const lengthOf = ({ startsAt, endsAt }: Plan) =>
-    endsAt ? Date.parse(endsAt) - Date.parse(startsAt ?? "") : USUAL_LENGTH;
+    endsAt ? Date.parse(endsAt) - Date.parse(startsAt ?? "") : DEFAULT_DURATION_MS;
   // Compares durations, so an end that moves with the start does not count as a change.
   const compared = (plan: Plan, name: Detail) =>
     name === "endsAt" ? lengthOf(plan) : name === "startsAt" ? Date.parse(plan.startsAt ?? "") : plan[name];
   const within = ({ items }: Plan, item: ItemRequest) => items.find(({ id }) => id !== undefined && id === item.id);
   const orderOf = ({ items }: Plan, other: Plan) => items.flatMap((item) => within(other, item)?.id ?? []);
   return {
-    details: DETAILS.filter((name) => !isSame(compared(before, name), compared(after, name))),
+    details: DETAILS.filter((name) => !isSameJson(compared(before, name), compared(after, name))),
     items: [
       ...after.items.map((item) => ({ before: within(before, item), after: item })),
       ...before.items.filter((item) => !within(after, item)).map((item) => ({ before: item, after: undefined })),
-    ].filter((pair) => !isSame(pair.before, pair.after)),
-    isReordered: !isSame(orderOf(before, after), orderOf(after, before)),
-    hasOtherOfficers: !isSame(before.officers, after.officers),
+    ].filter((pair) => !isSameJson(pair.before, pair.after)),
+    isReordered: !isSameJson(orderOf(before, after), orderOf(after, before)),
+    hasOtherOfficers: !isSameJson(before.officers, after.officers),
   };
 }
 

@@ -10,7 +10,7 @@ import { AgendaFields } from "../../agenda/agenda-fields";
 import { withQuorum } from "../../agenda/item-values";
 import { SpaceFactsContext, useSpaceFacts } from "../../agenda/with-space-facts";
 import type { Meeting } from "../../core/types";
-import type { Register } from "../../register/use-register";
+import type { MemberRegister } from "../../register/use-register";
 import { OfficerFields } from "../officer-fields";
 import { hasPlace, hasTwoOfficers, isOnline } from "../plan-facts";
 import { NO_QUORUM } from "../stored-plan";
@@ -26,7 +26,7 @@ interface Props {
   values: PlanValues;
   /** The meeting, if its notice has been sent. */
   sent: Meeting | undefined;
-  register: Register | undefined;
+  register: MemberRegister | undefined;
   change(changed: Partial<PlanValues>): void;
 }
 

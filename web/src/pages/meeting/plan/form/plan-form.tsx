@@ -13,20 +13,20 @@ import { confirm } from "../../../../components/overlay/dialog";
 import { toast } from "../../../../components/overlay/toast";
 import { messages } from "../../../../i18n/messages";
 import { throwIfInvalid } from "../../../write/validation";
-import { rethrowAt } from "../../agenda/item-values";
-import { isSame } from "../../agenda/keep-stored";
+import { isSameJson } from "../../agenda/edited-fields";
+import { rethrowWithFormFields } from "../../agenda/item-values";
 import { useSpaceFacts, WithSpaceFacts } from "../../agenda/with-space-facts";
 import type { Meeting } from "../../core/types";
 import type { LiveMeeting } from "../../core/use-meeting";
-import type { Register } from "../../register/use-register";
+import type { MemberRegister } from "../../register/use-register";
 import { WithRegister } from "../../register/with-register";
-import { explainRefusal, planField } from "../plan-errors";
-import { announceCorrection, Consequences, savePlan } from "../save-plan";
+import { explainRefusal, planFormField } from "../plan-errors";
+import { announceCorrection, CorrectionConsequences, savePlan } from "../save-plan";
 import { type Plan, storedPlan } from "../stored-plan";
 import { draftKey } from "./draft-key";
-import { changesNotice, changesOf } from "./plan-changes";
+import { changesNotice, planChangesOf } from "./plan-changes";
 import { PlanFields } from "./plan-fields";
-import { allowsPaper, emptyPlan, planOf, planRequest, restoredPlan } from "./plan-values";
+import { allowsPaper, emptyPlan, planRequest, planValuesOf, restoredPlan } from "./plan-values";
 import { validateCorrection, validatePlan } from "./validate-plan";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -57,13 +57,13 @@ export default function PlanForm(props: Props) {
   );
 }
 
-function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Register }) {
+function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: MemberRegister }) {
   const facts = useSpaceFacts();
   const keyOf = useIdempotencyKey();
   const meeting = live?.meeting;
   const sent = meeting?.state === "DRAFT" ? undefined : meeting;
   const [initial] = useState(() =>
-    meeting ? planOf(storedPlan(meeting, facts), facts) : emptyPlan(account.value?.id ?? "", facts),
+    meeting ? planValuesOf(storedPlan(meeting, facts), facts) : emptyPlan(account.value?.id ?? "", facts),
   );
   const [kept, setValues, clear] = useDraft(draftKey(meeting, spaceId), initial);
   const typed = restoredPlan(initial, kept, facts);
@@ -76,13 +76,13 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
       : api.post("/api/v1/meetings", { body: { ...plan, spaceId }, key: keyOf(plan) }).then(({ data }) => data);
   /** Asks before it sends a correction, and before it replaces what another officer has saved. */
   const confirmChanges = (after: Plan, before: Plan, { scale }: LiveMeeting) => {
-    const isOutdated = !isSame(values.stored, before);
+    const isOutdated = !isSameJson(values.stored, before);
     const body = (
       <>
         {isOutdated && <p role="alert">{text("changes.meanwhile")}</p>}
         <ChangeList {...{ before: sent ? before : withIdsOf(values.stored, before), after, facts, scale, register }} />
-        {sent && changesNotice(changesOf(before, after)) && (
-          <Consequences
+        {sent && changesNotice(planChangesOf(before, after)) && (
+          <CorrectionConsequences
             meeting={sent}
             register={register}
             newStart={after.startsAt === before.startsAt ? null : after.startsAt}
@@ -98,7 +98,7 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
   const submit = async () => {
     throwIfInvalid([...validatePlan(values), ...(sent ? validateCorrection(values, sent) : [])]);
     const plan = planRequest(values, facts);
-    if (live && values.stored && isSame(plan, values.stored)) {
+    if (live && values.stored && isSameJson(plan, values.stored)) {
       if (sent) {
         toast(text("changes.none"));
       }
@@ -106,10 +106,10 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Re
     }
     const before = meeting && storedPlan(meeting, facts);
     if (!live || !before || (await confirmChanges(plan, before, live))) {
-      const saved = await save(plan).catch(rethrowAt(planField));
+      const saved = await save(plan).catch(rethrowWithFormFields(planFormField));
       await leave(saved);
       if (sent && before) {
-        await announceCorrection(saved, changesNotice(changesOf(before, plan)) ? register : undefined);
+        await announceCorrection(saved, changesNotice(planChangesOf(before, plan)) ? register : undefined);
       }
     }
   };

@@ -5,12 +5,12 @@ import type { Rules } from "../../../../rules/presets";
 import { zoneOf } from "../../../write/draft/draft-values";
 import { effectiveRules } from "../../../write/draft-rules";
 import { toZonedInput } from "../../../write/time/time-zone";
-import { type AgendaValues, agendaOf, agendaRequest, NO_AGENDA } from "../../agenda/agenda-values";
+import { type AgendaValues, agendaRequest, agendaValuesOf, NO_AGENDA } from "../../agenda/agenda-values";
+import { applyEditedFields } from "../../agenda/edited-fields";
 import type { SpaceFacts } from "../../agenda/item-values";
-import { keepStored } from "../../agenda/keep-stored";
 import { upgradedItem } from "../../agenda/older-drafts";
 import { requireTime } from "../../register/officer-input";
-import { type Form, hasPlace, hasTwoOfficers, isOnline, type Officers, USUAL_LENGTH } from "../plan-facts";
+import { DEFAULT_DURATION_MS, type Form, hasPlace, hasTwoOfficers, isOnline, type Officers } from "../plan-facts";
 import type { Plan } from "../stored-plan";
 
 const text = messages<typeof import("../../../../i18n/meeting-plan.en.json")>("meeting-plan");
@@ -62,7 +62,7 @@ export function emptyPlan(userId: string, { settings }: SpaceFacts): PlanValues 
   };
 }
 
-export function planOf(stored: Plan, facts: SpaceFacts, now = Date.now()): PlanValues {
+export function planValuesOf(stored: Plan, facts: SpaceFacts, now = Date.now()): PlanValues {
   const { title, convener, message, form, place, joining, proxyLimit, paper = false, quorum = null } = stored;
   const officers = stored.officers as Officers;
   const [start, end] = [Date.parse(stored.startsAt ?? ""), Date.parse(stored.endsAt ?? "")];
@@ -73,14 +73,14 @@ export function planOf(stored: Plan, facts: SpaceFacts, now = Date.now()): PlanV
     message: message ?? "",
     form,
     startsAt: form === "POSTAL" && start <= now ? "" : shown(start),
-    endsAt: form !== "POSTAL" && end - start === USUAL_LENGTH ? "" : shown(end),
+    endsAt: form !== "POSTAL" && end - start === DEFAULT_DURATION_MS ? "" : shown(end),
     place: place ?? "",
     joining: joining ?? "",
     proxyLimit: String(proxyLimit ?? ""),
     paper: hasTwoOfficers(officers) ? paper : null,
     quorum,
     officers,
-    agenda: agendaOf(stored.items, facts),
+    agenda: agendaValuesOf(stored.items, facts),
     reason: "",
     stored,
   };
@@ -125,7 +125,7 @@ function detailsOf(values: PlanValues, { settings }: SpaceFacts): Plan {
 export function planRequest(values: PlanValues, facts: SpaceFacts): Plan {
   const { stored, agenda } = values;
   const edited = detailsOf(values, facts);
-  const plan = stored ? keepStored(stored, detailsOf(planOf(stored, facts), facts), edited) : edited;
+  const plan = stored ? applyEditedFields(stored, detailsOf(planValuesOf(stored, facts), facts), edited) : edited;
   // If the end is empty and the start has changed, send null, so that the server derives a new end.
   const endsAt = values.endsAt === "" && plan.startsAt !== stored?.startsAt ? null : (plan.endsAt ?? null);
   return { ...plan, endsAt, items: agendaRequest(agenda, facts) };

@@ -2,7 +2,7 @@ import { Field, Select } from "../../../../components/form/field";
 import { lazy } from "../../../../components/loading/lazy";
 import { messages } from "../../../../i18n/messages";
 import type { WeightScale } from "../../../../i18n/weights";
-import { isSame } from "../../agenda/keep-stored";
+import { isSameJson } from "../../agenda/edited-fields";
 import { NO_QUORUM } from "../stored-plan";
 import type { PlanValues } from "./plan-values";
 
@@ -43,13 +43,13 @@ interface Props {
 /** Selects a meeting's quorum: the default, or a share or number of members who are present or represented. */
 export function QuorumField({ value, usual, scale, onChange }: Props) {
   const offered = quorumOptions();
-  const defaultLabel = offered.find(([one]) => isSame(one, usual))?.[1];
+  const defaultLabel = offered.find(([one]) => isSameJson(one, usual))?.[1];
   const options = [
     [null, defaultLabel ? writeText("rules.usual.is", { what: defaultLabel }) : writeText("rules.usual")] as const,
     ...offered,
   ];
   const isNumber = value?.base === "PRESENT" && value.comparison === "GE" && value.amount !== undefined;
-  const chosen = options.findIndex(([one]) => isSame(one, isNumber ? { ...value, amount: "" } : value));
+  const chosen = options.findIndex(([one]) => isSameJson(one, isNumber ? { ...value, amount: "" } : value));
   return (
     <>
       <Select

@@ -10,8 +10,8 @@ import { messages } from "../../../../i18n/messages";
 import { navigate } from "../../../../shell/router";
 import { WithSpaceFacts } from "../../agenda/with-space-facts";
 import type { LiveMeeting } from "../../core/use-meeting";
-import { reloading } from "../../register/officer-input";
-import { ShortList } from "../../register/short-list";
+import { reloadAndRethrow } from "../../register/officer-input";
+import { ShowMoreList } from "../../register/show-more-list";
 import { type OfficerProps, WithRegister } from "../../register/with-register";
 import { RehearseButton } from "../copy-buttons";
 import { explainRefusal } from "../plan-errors";
@@ -43,7 +43,7 @@ function Review({ live, register, onEdit }: Props & OfficerProps) {
   const send = async () => {
     await api
       .post("/api/v1/meetings/{id}/notice", { path: { id }, ifMatch: etag, key: keyOf(etag) })
-      .catch(reloading(live));
+      .catch(reloadAndRethrow(live));
     forget("/api/v1/meetings/{id}", { path: { id }, query: {} });
     toast(text("sent"));
     await navigate(letters.length > 0 ? `/m/${id}/letters` : `/m/${id}`, { replace: true });
@@ -64,13 +64,13 @@ function Review({ live, register, onEdit }: Props & OfficerProps) {
         {letters.length > 0 && (
           <Disclosure title={text("by-letter", { number: letters.length })}>
             {() => (
-              <ShortList of={letters}>
+              <ShowMoreList of={letters}>
                 {(one) => (
                   <li key={one.id}>
                     <bdi>{one.name}</bdi>
                   </li>
                 )}
-              </ShortList>
+              </ShowMoreList>
             )}
           </Disclosure>
         )}

@@ -7,7 +7,7 @@ import { quorumSentence } from "../../../../rules/voting-sentences";
 import { zoneOf } from "../../../write/draft/draft-values";
 import { effectiveRules } from "../../../write/draft-rules";
 import { kindOf } from "../../agenda/item-kinds";
-import { itemMarks } from "../../agenda/item-marks";
+import { itemLabels } from "../../agenda/item-labels";
 import { type ItemRequest, itemValuesOf } from "../../agenda/item-values";
 import { useSpaceFacts } from "../../agenda/with-space-facts";
 import type { OfficerProps } from "../../register/with-register";
@@ -70,7 +70,7 @@ export function PlanSummary({ live: { meeting, scale }, register }: OfficerProps
           const marks = [
             kind && text(`kind.${kind}`),
             kind === "election" && `${writeText("seats")}: ${values.seats}`,
-            ...itemMarks({ ...values, excluded: [] }, facts),
+            ...itemLabels({ ...values, excluded: [] }, facts),
             item.excluded.length > 0 && `${text("excluded")}: ${names(item.excluded)}`,
           ];
           return (

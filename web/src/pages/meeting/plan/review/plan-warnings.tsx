@@ -4,7 +4,7 @@ import { Notice } from "../../../../components/page/notice";
 import { messages } from "../../../../i18n/messages";
 import { effectiveRules } from "../../../write/draft-rules";
 import { revealsBallots } from "../../../write/publish/electorate-rules";
-import { cannotOpen } from "../../../write/publish/publish-blockers";
+import { hasTooFewTrustees } from "../../../write/publish/publish-blockers";
 import type { ItemRequest } from "../../agenda/item-values";
 import { useSpaceFacts } from "../../agenda/with-space-facts";
 import type { LiveMeeting } from "../../core/use-meeting";
@@ -61,7 +61,7 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
       warning: writeText("secret.weights"),
       remedy: fixButton(writeText("voters.one-vote"), { items: byHeads }),
     },
-    trustees && cannotOpen(trustees) && { warning: writeText("not.trustees"), remedy: toTrustees },
+    trustees && hasTooFewTrustees(trustees) && { warning: writeText("not.trustees"), remedy: toTrustees },
     origin?.kind === "SECOND_MEETING" &&
       quorum.amount !== "0" && {
         warning: text("second.quorum"),

@@ -5,7 +5,7 @@ const LEFT_OUT = "[data-no-report], form, button, progress";
 const CONTENT_SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'";
 
 /** A copy without controls, and without links, whose URLs can contain an auditor's secret. */
-export function copyOf(part: Element): Element {
+export function copyWithoutControls(part: Element): Element {
   const copy = part.cloneNode(true) as Element;
   for (const control of copy.querySelectorAll(LEFT_OUT)) {
     control.remove();

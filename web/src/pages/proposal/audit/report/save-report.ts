@@ -1,13 +1,13 @@
 // Builds the report of a check from the rendered page, so that both have the same wording.
 import { intlFormatter } from "../../../../i18n/intl-cache";
 import { messages } from "../../../../i18n/messages";
-import { copyOf, element, savePage } from "./save-page";
+import { copyWithoutControls, element, savePage } from "./save-page";
 
 const text = messages<typeof import("../../../../i18n/check.en.json")>("check");
 
 /** `space` is a name or an id. Each verdict is followed by the facts in its `data-facts`. */
 export function saveReport(shown: Element, title: string, space: string | null): void {
-  const copy = copyOf(shown);
+  const copy = copyWithoutControls(shown);
   for (const verdict of copy.querySelectorAll<HTMLElement>("[data-facts]")) {
     verdict.after(namedValues(JSON.parse(verdict.dataset.facts ?? "[]")));
     verdict.removeAttribute("data-facts");

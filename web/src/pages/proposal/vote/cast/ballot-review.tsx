@@ -1,4 +1,3 @@
-// The review step before a ballot is cast.
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../../../../api/types";
 import { ChoiceSummary } from "../../../../ballots/choice-summary";
@@ -10,16 +9,14 @@ const text = messages<typeof import("../../../../i18n/vote.en.json")>("vote");
 
 type Preview = Schemas["BallotPreview"];
 
-/** What will be stored, who sees it, and whether it can be changed. */
-export function BallotReview({
-  proposal,
-  preview,
-  reason,
-}: {
+interface BallotReviewProps {
   proposal: Schemas["Proposal"];
   preview: Preview;
   reason: string;
-}) {
+}
+
+/** What will be stored, who sees it, and whether it can be changed. */
+export function BallotReview({ proposal, preview, reason }: BallotReviewProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const canCast = preview.weight !== undefined;

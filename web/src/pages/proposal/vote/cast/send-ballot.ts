@@ -72,13 +72,8 @@ export async function sendBallot(
     const onHeaders = (received: Headers) => {
       headers = received;
     };
-    const { data } = await api.put("/api/v1/proposals/{id}/ballot", {
-      path,
-      body,
-      key,
-      onHeaders,
-      ...(signal && { signal }),
-    });
+    const request = { path, body, key, onHeaders, ...(signal && { signal }) };
+    const { data } = await api.put("/api/v1/proposals/{id}/ballot", request);
     if (!(await isReceiptOf(data, proposalId, sent.voterId ?? voterId, sent))) {
       throw new Error("The answer is not the receipt of this ballot");
     }
@@ -129,7 +124,6 @@ export function clearPendingBallot(name: string): void {
   removeDraft(draftKey(name));
 }
 
-/** Whether a stored ballot is the one that was sent. */
 export function matchesStoredBallot({ choice, reason, voterId }: PendingBallot, ballot: CastBallot | null): boolean {
   return (
     ballot !== null &&

@@ -42,7 +42,7 @@ export function useEncryption(proposal: BallotProposal, isSignedIn = true): Encr
       setChecked({ shown: contentKey, encrypt });
     }
   };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `shown` has all that is checked
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `contentKey` has all that is checked
   useEffect(() => {
     let isCurrent = true;
     if (canCheck) {

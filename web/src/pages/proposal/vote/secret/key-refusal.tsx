@@ -1,7 +1,7 @@
 import type { KeyRefusedError } from "../../../../audit/election-key";
 import { Notice } from "../../../../components/page/notice";
 import { messages } from "../../../../i18n/messages";
-import { EarlierCheckpoint } from "../../audit/discrepancies";
+import { SaveCheckpointButton } from "../../audit/discrepancies";
 
 const text = messages<typeof import("../../../../i18n/secret.en.json")>("secret");
 const checkText = messages<typeof import("../../../../i18n/check.en.json")>("check");
@@ -12,7 +12,7 @@ export default function KeyRefusal({ error: { fault } }: { error: KeyRefusedErro
     <Notice tone="danger">
       <p>{text(fault ? "key.log" : "key.refused")}</p>
       {fault && <p>{checkText(`wrong.${fault}`)}</p>}
-      {fault && <EarlierCheckpoint />}
+      {fault && <SaveCheckpointButton />}
     </Notice>
   );
 }
