@@ -50,7 +50,6 @@ public class Comment {
         this.createdAt = now;
     }
 
-    /** The comment as it was added. */
     CommentView view() {
         return new CommentView(
                 id, proposalId, authorId, parentId, body, createdAt, null, 1, null, null, null);

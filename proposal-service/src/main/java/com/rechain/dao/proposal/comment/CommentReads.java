@@ -96,12 +96,10 @@ public class CommentReads {
         return Tags.of(TAG, proposalId);
     }
 
-    /** The page of comments after {@code cursor}. */
     CommentPage page(UUID proposalId, int limit, @Nullable String cursor) {
         return page(proposalId, limit, cursor, freshness.required()).value();
     }
 
-    /** Whether first pages of this size are cached. */
     static boolean isCached(int limit) {
         return CACHED_SIZES.contains(limit);
     }

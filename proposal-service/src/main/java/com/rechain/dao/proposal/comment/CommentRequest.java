@@ -15,12 +15,10 @@ public record CommentRequest(
                         nullable = true,
                         description = "The comment on the same proposal that this one replies to.")
                 @Nullable UUID parentId) {
-    /** Normalizes the text. */
     public CommentRequest {
         body = RequiredText.clean(body);
     }
 
-    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("body", body);
     }

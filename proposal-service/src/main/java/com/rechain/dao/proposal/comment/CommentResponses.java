@@ -36,7 +36,6 @@ public final class CommentResponses {
         };
     }
 
-    /** The response if the proposal has no comment {@code id}. */
     public static Response noSuchComment(UUID id) {
         return ProblemResponses.of(
                 PlatformProblem.NOT_FOUND.with("The proposal has no comment " + id + "."));

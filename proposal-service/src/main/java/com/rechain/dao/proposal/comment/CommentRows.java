@@ -86,7 +86,6 @@ public final class CommentRows {
         return Sql.of(HIDE).with(now, reason, id).update(connection);
     }
 
-    /** Shows a hidden text again. */
     public static int show(Connection connection, UUID id) throws SQLException {
         return Sql.of(SHOW).with(id).update(connection);
     }

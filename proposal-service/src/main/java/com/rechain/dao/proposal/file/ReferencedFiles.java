@@ -112,7 +112,6 @@ public class ReferencedFiles {
         primary.call(connection -> Sql.of(FORGET).with(proposalId, commentId).update(connection));
     }
 
-    /** The files of a comment. */
     public List<String> of(UUID proposalId, UUID commentId) {
         return primary.call(connection -> of(connection, proposalId, commentId));
     }

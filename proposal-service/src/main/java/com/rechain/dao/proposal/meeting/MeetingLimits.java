@@ -31,7 +31,7 @@ public final class MeetingLimits {
 
     private MeetingLimits() {}
 
-    /** Limits on amendments and characters: for the initial agenda, members and officers. */
+    /** Limits on amendments and characters. They rise from the notice to members to officers. */
     public enum Room {
         NOTICE(0, 300_000),
         MEMBERS(100, 600_000),

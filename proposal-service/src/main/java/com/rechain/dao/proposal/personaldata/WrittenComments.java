@@ -44,7 +44,6 @@ class WrittenComments implements PersonalData {
         }
     }
 
-    /** A text that a comment had before. */
     record EarlierText(int revision, @Nullable String body, Instant writtenAt) {}
 
     @Override

@@ -188,7 +188,6 @@ public abstract class PreparedProposal {
         updatedAt = now;
     }
 
-    /** Replaces the window of the vote. */
     void reschedule(@Nullable Instant start, Instant end) {
         wording = wording.during(start, end);
     }
@@ -197,7 +196,6 @@ public abstract class PreparedProposal {
         status = next;
     }
 
-    /** Records the time of a change. */
     void touch(Instant now) {
         updatedAt = now;
     }
@@ -226,7 +224,6 @@ public abstract class PreparedProposal {
         return wording.plan();
     }
 
-    /** The values that lists sort it by. */
     public SortKeys sortKeys() {
         return new SortKeys(listedAt, wording.endsAt());
     }

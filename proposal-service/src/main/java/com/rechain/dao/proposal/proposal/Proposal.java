@@ -152,7 +152,6 @@ public class Proposal extends PreparedProposal {
         touch(now);
     }
 
-    /** Records that a candidate has withdrawn. */
     public void withdraw(int choice, Instant now) {
         withdrawn = withdrawals().with(choice).stored();
         touch(now);
@@ -252,12 +251,10 @@ public class Proposal extends PreparedProposal {
                 timelock);
     }
 
-    /** The state at {@code now}. */
     public ProposalState stateAt(Instant now) {
         return ProposalState.at(timeline(), now);
     }
 
-    /** When it was created, published and so on. */
     public ProposalTimestamps milestones() {
         return milestones(startedAt, cancellation, concludedAt);
     }
@@ -267,7 +264,6 @@ public class Proposal extends PreparedProposal {
         return enactment(executedAt, veto);
     }
 
-    /** The lease for carrying out its actions. */
     public ExecutionLease lease() {
         return lease == null ? ExecutionLease.NONE : lease;
     }

@@ -130,7 +130,6 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
         return List.of(Sql.of(ANY_DUE_EXECUTION).with(now));
     }
 
-    /** The ids of all drafts of {@code authorId}. */
     public List<UUID> draftsOf(UUID authorId) {
         List<?> ids =
                 entities.createNativeQuery(DRAFTS)
@@ -217,7 +216,6 @@ public class ProposalRepository implements PanacheRepositoryBase<Proposal, UUID>
                         .setParameter("space", Ids.toBytes(spaceId)));
     }
 
-    /** How many proposals the author has published in the space after {@code since}. */
     public int countPublishedSince(UUID spaceId, UUID authorId, Instant since) {
         return count(
                 entities.createNativeQuery(COUNT_PUBLISHED_SINCE)

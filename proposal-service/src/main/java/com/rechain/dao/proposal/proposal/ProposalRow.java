@@ -76,7 +76,6 @@ public record ProposalRow(
         return outcome != null && outcome.isFinal() ? outcome : null;
     }
 
-    /** The state at {@code now}. */
     public ProposalState stateAt(Instant now) {
         return ProposalState.at(timeline, now);
     }

@@ -31,7 +31,6 @@ public final class ProposalRows {
         return primary.call(connection -> find(connection, id));
     }
 
-    /** The proposal {@code id}, if the database of {@code connection} has it. */
     public static Optional<ProposalRow> find(Connection connection, UUID id) throws SQLException {
         return Sql.of(FIND).with(id).first(connection, ProposalRows::read);
     }

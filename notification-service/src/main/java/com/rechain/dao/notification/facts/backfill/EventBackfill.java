@@ -49,7 +49,6 @@ public class EventBackfill {
         this.payloads = payloads;
     }
 
-    /** The payload fields that identify an event's space and proposal. */
     record Subject(@Nullable UUID spaceId, @Nullable UUID proposalId) {}
 
     /**

@@ -39,7 +39,6 @@ public class Installation {
      */
     public record VotesRead(@Nullable UUID until, boolean complete) {}
 
-    /** When this service was installed. */
     public Instant instant() {
         Instant since = installedAt;
         if (since == null) {
@@ -49,7 +48,6 @@ public class Installation {
         return since;
     }
 
-    /** Whether {@code instant} is at or after the installation. */
     public boolean isSinceInstallation(Instant instant) {
         return !instant.isBefore(instant());
     }

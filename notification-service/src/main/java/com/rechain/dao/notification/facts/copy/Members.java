@@ -41,7 +41,6 @@ public class Members {
     /** A current or former member of a space. */
     public record Member(UUID accountId, String role, boolean active) {}
 
-    /** Stores a membership as it is now. */
     public void store(UUID spaceId, UUID accountId, String role, boolean active) {
         primary.call(connection -> {
             Sql.of(ADD).add(VALUES, spaceId, accountId, role, active).update(connection);
@@ -71,12 +70,10 @@ public class Members {
                 connection -> Sql.of(ACTIVE).with(spaceId, from, limit).ids(connection));
     }
 
-    /** The admins and owners of the space. */
     public List<UUID> admins(UUID spaceId) {
         return find(SpaceRole::isOwnerOrAdmin, spaceId);
     }
 
-    /** The members who may moderate the space. */
     public List<UUID> moderators(UUID spaceId) {
         return find(SpaceRole::moderates, spaceId);
     }

@@ -118,7 +118,6 @@ public class Proposals {
                 proposal.id());
     }
 
-    /** Stores the vote's new end, and reschedules its reminder. */
     public void moveEnd(KnownProposal proposal, Instant endsAt) {
         Instant startedAt = proposal.startedAt();
         Instant remindAt =
@@ -126,7 +125,6 @@ public class Proposals {
         update(MOVE_END, endsAt, remindAt, proposal.id());
     }
 
-    /** Records that the vote is over or canceled. */
     public void close(UUID id) {
         update(CLOSE, id);
     }
@@ -184,7 +182,6 @@ public class Proposals {
         stored.put(id, true);
     }
 
-    /** The proposal, if this service knows it. */
     public Optional<KnownProposal> find(UUID id) {
         return primary.call(connection ->
                 Sql.of(COLUMNS).add("WHERE id = ?", id).first(connection, Proposals::proposal));

@@ -83,7 +83,6 @@ public class RequestedMailComposer {
         return phrases.has("mail." + kind + ".title");
     }
 
-    /** Returns the function that writes each of these mails. */
     Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
         List<UUID> ids = mails.stream().flatMap(mail -> Stream.ofNullable(mail.linkId())).toList();
         Supplier<Map<UUID, MailLink>> links = BatchLookup.once(() -> contacts.links(ids));

@@ -60,7 +60,6 @@ public class Phrases {
                                 isolated(language, values.getOrDefault(placeholder.group(1), ""))));
     }
 
-    /** The text with this key, which has no placeholders. */
     public String text(Language language, String key) {
         return text(language, key, Map.of());
     }
@@ -73,7 +72,6 @@ public class Phrases {
         return Optional.ofNullable(failureKeys.get(reason)).map(key -> text(language, key));
     }
 
-    /** All texts of a language. */
     Properties of(Language language) {
         Properties found = texts.get(language);
         if (found == null) {

@@ -70,7 +70,6 @@ class MailRows {
         this.json = json;
     }
 
-    /** A notification mail to insert. */
     record NewMail(UUID id, UUID accountId) {}
 
     /** The number of waiting mails, and when the oldest was queued (null if there are none). */

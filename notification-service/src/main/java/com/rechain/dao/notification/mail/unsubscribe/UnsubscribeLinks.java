@@ -43,7 +43,6 @@ public class UnsubscribeLinks {
                         ("dao:" + source).getBytes(UTF_8), "dao-unsubscribe".getBytes(UTF_8));
     }
 
-    /** The URL of the unsubscribe page for {@code subscription}. */
     public String url(Subscription subscription) {
         return publicUrl + "/unsubscribe/" + token(subscription);
     }

@@ -31,13 +31,11 @@ public record NotificationEvent(
         reason = reason == null ? null : shortened(reason);
     }
 
-    /** News about a space. */
     public static NotificationEvent ofSpace(NotificationKind kind, UUID subjectId, UUID spaceId) {
         return new NotificationEvent(
                 kind, subjectId, spaceId, null, null, null, null, null, null, null);
     }
 
-    /** News about a proposal. */
     public static NotificationEvent ofProposal(
             NotificationKind kind, UUID subjectId, UUID spaceId, UUID proposalId) {
         return new NotificationEvent(

@@ -30,7 +30,6 @@ public class NotificationReads {
         this.clock = clock;
     }
 
-    /** The page of notifications after {@code cursor}. */
     NotificationPage page(UUID accountId, boolean unreadOnly, int limit, @Nullable String cursor) {
         Instant now = clock.instant();
         Cursor position = cursor == null ? null : Cursor.decode(cursor, 2);

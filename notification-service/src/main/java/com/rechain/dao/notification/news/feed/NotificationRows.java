@@ -76,7 +76,6 @@ final class NotificationRows {
 
     private NotificationRows() {}
 
-    /** A row to add. */
     record NewRow(UUID accountId, UUID id, @Nullable Instant shownAt, @Nullable Instant mailAt) {
         boolean waitsForSummary() {
             return NEXT_SUMMARY.equals(shownAt) || NEXT_SUMMARY.equals(mailAt);

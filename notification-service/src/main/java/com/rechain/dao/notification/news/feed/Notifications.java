@@ -140,7 +140,6 @@ public class Notifications {
                 : primary.call(connection -> NotificationRows.inMails(connection, mailIds));
     }
 
-    /** Marks these notifications of a person as read. */
     @Transactional
     void markRead(UUID accountId, Collection<UUID> ids) {
         Instant now = clock.instant();

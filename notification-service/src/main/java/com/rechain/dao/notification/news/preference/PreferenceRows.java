@@ -30,12 +30,10 @@ final class PreferenceRows {
 
     private PreferenceRows() {}
 
-    /** A preference with its owner. */
     record Owned(UUID accountId, Preference preference) {}
 
     /**
-     * A person's row in {@code preference_set}: the values that all their preferences share.
-     *
+     * A person's row in {@code preference_set}: the settings that apply to all kinds.
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
      */

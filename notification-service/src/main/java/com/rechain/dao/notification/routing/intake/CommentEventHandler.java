@@ -55,14 +55,12 @@ public class CommentEventHandler implements EventHandler {
             @Nullable UUID parentAuthorId,
             @Nullable List<String> mentions) {}
 
-    /** The fields that are read from {@code comment.reported.v1}. */
     record ReportFacts(
             @Nullable UUID proposalId,
             @Nullable UUID spaceId,
             @Nullable UUID commentId,
             @Nullable UUID reporterId) {}
 
-    /** The fields that are read from {@code moderation.acted.v1}. */
     record ModerationFacts(
             @Nullable UUID spaceId,
             @Nullable String action,

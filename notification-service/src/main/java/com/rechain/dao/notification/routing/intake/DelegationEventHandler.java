@@ -33,14 +33,12 @@ public class DelegationEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record DelegationFacts(
             @Nullable UUID spaceId,
             @Nullable UUID delegatorId,
             @Nullable Scope scope,
             @Nullable List<Delegate> delegates) {}
 
-    /** The scope of a delegation. */
     record Scope(@Nullable String kind, @Nullable String topic, @Nullable UUID proposalId) {
         String text() {
             return required(kind, "scope.kind")

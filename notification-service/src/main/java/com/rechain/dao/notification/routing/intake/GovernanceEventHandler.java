@@ -28,7 +28,6 @@ public class GovernanceEventHandler implements EventHandler {
     record GovernanceFacts(
             @Nullable UUID spaceId, @Nullable Long version, @Nullable Settings settings) {}
 
-    /** The settings that are read. */
     record Settings(@Nullable Voting voting) {}
 
     /** The voting settings, with the time zone in which votes end. */

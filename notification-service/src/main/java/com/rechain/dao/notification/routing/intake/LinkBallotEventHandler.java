@@ -29,7 +29,6 @@ public class LinkBallotEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record BallotFacts(
             @Nullable UUID proposalId, @Nullable UUID voterId, @Nullable Instant castAt) {}
 

@@ -32,7 +32,6 @@ public class MailEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record MailFacts(
             @Nullable UUID mailId,
             @Nullable UUID linkId,

@@ -29,7 +29,6 @@ public class TrusteeEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record TrusteeFacts(
             @Nullable UUID spaceId,
             @Nullable Variant task,

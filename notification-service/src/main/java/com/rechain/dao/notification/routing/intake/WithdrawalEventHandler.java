@@ -33,7 +33,6 @@ public class WithdrawalEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record WithdrawalFacts(
             @Nullable UUID proposalId,
             @Nullable Integer choice,

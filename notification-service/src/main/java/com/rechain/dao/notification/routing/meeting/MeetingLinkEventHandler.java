@@ -29,7 +29,6 @@ public class MeetingLinkEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record UseFacts(
             @Nullable UUID meetingId,
             @Nullable UUID userId,

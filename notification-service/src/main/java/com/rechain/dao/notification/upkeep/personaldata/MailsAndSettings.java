@@ -41,7 +41,6 @@ class MailsAndSettings implements PersonalData {
         this.preferences = preferences;
     }
 
-    /** A mail to the person. */
     record OwnMail(
             UUID id,
             String kind,

@@ -46,7 +46,6 @@ final class DeliveryRows {
 
     private DeliveryRows() {}
 
-    /** A delivery to add. */
     record NewDelivery(
             UUID id, UUID webhookId, UUID spaceId, UUID eventId, String event, String body) {}
 

@@ -61,7 +61,6 @@ public class ModerationLog {
             @Nullable UUID commentId,
             @Nullable UUID userId,
             List<String> fileKeys) {
-        /** A subject without files. */
         public Subject(
                 UUID spaceId,
                 @Nullable UUID proposalId,

@@ -11,12 +11,10 @@ import org.jspecify.annotations.Nullable;
 public record CommentEditRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Markdown.")
                 @Nullable String body) {
-    /** Normalizes the text. */
     public CommentEditRequest {
         body = RequiredText.clean(body);
     }
 
-    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("body", body);
     }

@@ -126,7 +126,6 @@ public class DiscussionResource {
         discussions.open(row.spaceId(), row.id(), moderatorId, reason);
     }
 
-    /** Closes or opens a discussion. */
     private interface Action {
         void apply(ProposalRow proposal, UUID moderatorId, String reason);
     }

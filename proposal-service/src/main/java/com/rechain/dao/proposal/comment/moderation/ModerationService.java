@@ -68,7 +68,6 @@ public class ModerationService {
                 });
     }
 
-    /** Shows a hidden text again. */
     @Transactional
     public boolean show(
             UUID spaceId, UUID proposalId, UUID commentId, UUID moderatorId, String reason) {

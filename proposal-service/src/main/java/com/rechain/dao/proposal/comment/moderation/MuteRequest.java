@@ -19,12 +19,10 @@ public record MuteRequest(
                 @Nullable String reason) {
     private static final Duration MAX_MUTE_DURATION = Duration.ofDays(366);
 
-    /** Normalizes the text. */
     public MuteRequest {
         reason = RequiredText.clean(reason);
     }
 
-    /** The first validation error, if any. */
     Optional<FieldError> error(Instant now) {
         if (until == null || !until.isAfter(now) || until.isAfter(now.plus(MAX_MUTE_DURATION))) {
             return Optional.of(

@@ -9,12 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** The body of a moderation action or a comment report: the reason for it. */
 @Schema(name = "ReasonRequest", requiredProperties = "reason")
 public record ReasonRequest(@Schema(minLength = 1, maxLength = 5_000) @Nullable String reason) {
-    /** Normalizes the text. */
     public ReasonRequest {
         reason = RequiredText.clean(reason);
     }
 
-    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("reason", reason);
     }

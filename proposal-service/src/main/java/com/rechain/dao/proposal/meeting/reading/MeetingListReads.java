@@ -84,7 +84,9 @@ public class MeetingListReads {
                                 .build());
     }
 
-    /** A space's meetings: all of them, and ({@code noticed}) without drafts and practice ones. */
+    /**
+     * A space's meetings: all of them, and those without drafts and rehearsals ({@code noticed}).
+     */
     record Lists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
 
     Lists ofSpace(UUID spaceId, UUID before) {

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ActionPlan(
         List<Action> actions, @Nullable Long delaySeconds, @Nullable UUID predecessorId) {
-    /** No actions. */
     public static final ActionPlan NONE = new ActionPlan(List.of(), null, null);
 
     public ActionPlan {
@@ -60,7 +59,6 @@ public record ActionPlan(
         return CanonicalJson.text(json);
     }
 
-    /** The actions as a JSON array. */
     public ArrayNode actionsJson() {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         actions.forEach(action -> array.add(action.toJson()));

@@ -30,7 +30,6 @@ public final class ActionPlanReader {
         this.webhooksAllowed = webhooksAllowed;
     }
 
-    /** The validation errors found so far. */
     public List<FieldError> errors() {
         return errors;
     }

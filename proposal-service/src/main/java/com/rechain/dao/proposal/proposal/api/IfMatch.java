@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * comparison.
  */
 public record IfMatch(@Nullable String header) {
-    /** Whether the request has no such header. */
     public boolean isMissing() {
         return header == null || header.isBlank();
     }

@@ -113,7 +113,6 @@ public record ProposalView(
         @Schema(description = "Counts the wordings, from 1.") int revision,
         @Schema(description = "Counts the changes, from 0.") long version) {
 
-    /** The view of {@code row} at {@code now}. */
     public static ProposalView of(ProposalRow row, Instant now) {
         Proposal.Identity identity = row.identity();
         Wording wording = row.wording();

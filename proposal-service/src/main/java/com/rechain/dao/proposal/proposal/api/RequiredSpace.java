@@ -8,7 +8,6 @@ import jakarta.ws.rs.core.Response;
 public final class RequiredSpace {
     private RequiredSpace() {}
 
-    /** The response to a request without {@code spaceId}. */
     public static Response missing() {
         return ProblemResponses.of(
                 PlatformProblem.MALFORMED_REQUEST

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Derives the content of a follow-up vote (a runoff, a repeat, or a copied agenda item) from the
- * earlier vote's content, by removing choices and finding withdrawn candidates.
+ * Derives the content of a follow-up vote (a runoff, a repeat, or a copied agenda item) from that
+ * of the earlier vote.
  */
 public final class Inheritance {
 

@@ -23,7 +23,6 @@ public class TextListConverter implements AttributeConverter<List<String>, Strin
         return read(column);
     }
 
-    /** The texts in {@code column}. */
     public static List<String> read(String column) {
         return List.copyOf(UncheckedJson.read(JSON, column, LIST));
     }

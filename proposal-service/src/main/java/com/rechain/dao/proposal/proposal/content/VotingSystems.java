@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class VotingSystems {
     private VotingSystems() {}
 
-    /** The voting system with the name {@code code}, if there is one. */
     public static Optional<SystemName> named(String code) {
         return Arrays.stream(SystemName.values())
                 .filter(system -> system.code().equals(code))

@@ -38,7 +38,6 @@ public record Wording(
                 title, body, system, choices, labels, canonicalRules, startsAt, endsAt, plan);
     }
 
-    /** This wording with other actions. */
     Wording with(List<Action> actions) {
         ActionPlan next = new ActionPlan(actions, plan.delaySeconds(), plan.predecessorId());
         return new Wording(title, body, system, choices, labels, rules, startsAt, endsAt, next);
@@ -49,7 +48,6 @@ public record Wording(
                 title, body, system, choices, labels, rules, startsAt, endsAt, ActionPlan.NONE);
     }
 
-    /** This wording with the voting window from {@code start} to {@code end}. */
     public Wording during(@Nullable Instant start, Instant end) {
         return new Wording(title, body, system, choices, labels, rules, start, end, plan);
     }

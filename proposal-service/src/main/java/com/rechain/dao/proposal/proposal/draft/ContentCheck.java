@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the content of a proposal and collects all errors. Lengths are in code points. */
 public final class ContentCheck {
-    /** The choices of a basic vote. */
     public static final List<String> BASIC_CHOICES = List.of("For", "Against", "Abstain");
 
-    /** The choices of a basic vote with a veto rule. */
     static final List<String> VETO_CHOICES = List.of("For", "Against", "Abstain", "Veto");
 
     private static final int MAX_LABELS = 10;

@@ -80,7 +80,6 @@ public record DraftRequest(
                 @JsonInclude(JsonInclude.Include.NON_NULL)
                 @Nullable Integer weightDecimals) {
 
-    /** The content of the draft, without its space. */
     ProposalContent content() {
         return new ProposalContent(
                 title, body, system, choices, rules, startsAt, endsAt, labels, actions, timelock);

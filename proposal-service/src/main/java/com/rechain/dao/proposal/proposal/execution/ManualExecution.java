@@ -32,7 +32,6 @@ public class ManualExecution {
         this.clock = clock;
     }
 
-    /** The actions of {@code row} with their attempts. */
     ExecutionView view(ProposalRow row) {
         return ExecutionView.of(
                 row, actions.of(row.id()), actions.attempts(row.id()), clock.instant());

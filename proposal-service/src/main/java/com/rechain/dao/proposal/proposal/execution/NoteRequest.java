@@ -10,12 +10,10 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "NoteRequest", requiredProperties = "note")
 public record NoteRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.") @Nullable String note) {
-    /** Normalizes the text. */
     public NoteRequest {
         note = RequiredText.clean(note);
     }
 
-    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("note", note);
     }

@@ -29,6 +29,6 @@ public sealed interface LifecycleOutcome {
     /** A rule of the space or of the proposal forbids it. */
     record Refused(Problem problem) implements LifecycleOutcome {}
 
-    /** The caller may not do this. {@code who} is a message that says who may. */
+    /** The caller may not do this. {@code who} is the message for the response. */
     record NotAllowed(String who) implements LifecycleOutcome {}
 }

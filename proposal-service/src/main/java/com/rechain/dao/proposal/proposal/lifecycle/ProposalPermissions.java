@@ -179,7 +179,6 @@ public class ProposalPermissions {
         return role(row, userId);
     }
 
-    /** The role of {@code userId} in the proposal's space. */
     public CallerRole role(ProposalRow row, UUID userId) {
         return switch (users.exactMembership(row.spaceId(), userId)) {
             case Membership.Member(var role) -> new CallerRole.Known(role);

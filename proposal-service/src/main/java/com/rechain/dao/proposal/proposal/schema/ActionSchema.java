@@ -25,6 +25,5 @@ public record ActionSchema(
                         description =
                                 "MANUAL: what people have to do. An admin then marks it as done.")
                 String description) {
-    /** The reference to this schema in the OpenAPI document. */
     public static final String REFERENCE = "#/components/schemas/Action";
 }

@@ -95,7 +95,6 @@ public record RulesSchema(
                         description =
                                 "Which edition of the rules for ties applies. Complete rules without it use the first edition.")
                 String edition) {
-    /** The reference to this schema in the OpenAPI document. */
     public static final String REFERENCE = "#/components/schemas/Rules";
 
     static final String NUMBER = "^(0|[1-9][0-9]{0,37})$";

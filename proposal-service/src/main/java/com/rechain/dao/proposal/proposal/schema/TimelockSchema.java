@@ -16,6 +16,5 @@ public record TimelockSchema(
                         description =
                                 "A published proposal of the same space whose actions must be done before.")
                 UUID predecessorId) {
-    /** The reference to this schema in the OpenAPI document. */
     public static final String REFERENCE = "#/components/schemas/TimelockWish";
 }

@@ -19,6 +19,5 @@ public record WordingSchema(
         List<String> labels,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<ActionSchema> actions,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable TimelockSchema timelock) {
-    /** The reference to this schema in the OpenAPI document. */
     public static final String REFERENCE = "#/components/schemas/ProposalWording";
 }

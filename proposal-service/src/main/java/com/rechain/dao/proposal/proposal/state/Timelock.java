@@ -15,7 +15,6 @@ public record Timelock(
         @Column(name = "eta") Instant eta,
         @Column(name = "expires_at") Instant expiresAt) {
 
-    /** Whether the actions may be carried out at {@code now}. */
     public boolean isOpenAt(Instant now) {
         return !now.isBefore(eta) && now.isBefore(expiresAt);
     }

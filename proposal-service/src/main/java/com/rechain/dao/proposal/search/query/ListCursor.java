@@ -46,7 +46,6 @@ public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long cha
                 changes == null ? null : Long.valueOf(changes));
     }
 
-    /** The encoded cursor, which clients receive and send back. */
     public String text() {
         return Cursor.encode(changes == null ? sort.name() : sort.name() + '#' + changes, key, id);
     }

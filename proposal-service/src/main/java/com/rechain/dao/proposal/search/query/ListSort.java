@@ -66,7 +66,6 @@ public enum ListSort {
         return code;
     }
 
-    /** The column with the sort key. */
     String column() {
         return column;
     }

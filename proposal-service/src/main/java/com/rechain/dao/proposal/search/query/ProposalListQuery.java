@@ -172,7 +172,6 @@ public final class ProposalListQuery {
                 : "proposal p";
     }
 
-    /** Adds the conditions of the filter. */
     private void filter(Sql sql, boolean withLabels) {
         if (filter.label() != null && !withLabels) {
             sql.add(

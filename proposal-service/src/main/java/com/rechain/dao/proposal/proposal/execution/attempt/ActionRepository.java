@@ -96,7 +96,6 @@ public class ActionRepository {
         return attempt;
     }
 
-    /** Records the end of an attempt. */
     public void end(LeasedAction leased, ActionResult result, Instant now) {
         String name =
                 switch (result) {

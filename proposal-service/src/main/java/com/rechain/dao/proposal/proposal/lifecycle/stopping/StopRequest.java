@@ -11,12 +11,10 @@ import org.jspecify.annotations.Nullable;
 public record StopRequest(
         @Schema(minLength = 1, maxLength = 5_000, description = "Public.")
                 @Nullable String reason) {
-    /** Normalizes the text. */
     public StopRequest {
         reason = RequiredText.clean(reason);
     }
 
-    /** The validation error, if any. */
     Optional<FieldError> error() {
         return RequiredText.check("reason", reason);
     }

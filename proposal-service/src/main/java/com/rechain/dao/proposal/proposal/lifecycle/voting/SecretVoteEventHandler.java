@@ -49,7 +49,6 @@ public class SecretVoteEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from {@code vote.failed.v1}. */
     record VoteFailed(@Nullable UUID proposalId, @Nullable String reason) {}
 
     /** The fields of both events about trustees. */

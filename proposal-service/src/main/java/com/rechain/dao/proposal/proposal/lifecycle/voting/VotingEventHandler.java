@@ -66,14 +66,12 @@ public class VotingEventHandler implements EventHandler {
         this.changes = changes;
     }
 
-    /** The fields that are read from {@code electorate.ready.v1}. */
     record ElectorateReady(
             @Nullable UUID proposalId,
             @Nullable Instant readyAt,
             @Nullable Integer weightDecimals,
             @Nullable String weightUnit) {}
 
-    /** The fields that are read from {@code result.certified.v1}. */
     record ResultCertified(
             @Nullable UUID proposalId,
             @Nullable ProposalOutcome outcome,
@@ -88,7 +86,6 @@ public class VotingEventHandler implements EventHandler {
         CHAIR
     }
 
-    /** The fields that are read from {@code vote.window-moved.v1}. */
     record WindowMoved(
             @Nullable UUID proposalId,
             @Nullable Instant endsAt,

@@ -47,7 +47,6 @@ public class WithdrawalEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    /** The fields that are read from the event. */
     record CandidateWithdrawn(
             @Nullable UUID proposalId, int choice, @Nullable Instant withdrawnAt) {}
 
