@@ -59,9 +59,9 @@ final class WebhookRows {
                 .first(connection, WebhookRows::webhook);
     }
 
-    static void add(Connection connection, WebhookView webhook, @Nullable String chatUrl)
+    static int add(Connection connection, WebhookView webhook, @Nullable String chatUrl)
             throws SQLException {
-        Sql.of(ADD)
+        return Sql.of(ADD)
                 .with(webhook.id(), webhook.spaceId(), webhook.url(), text(webhook.events()))
                 .with(webhook.active(), webhook.version(), webhook.createdBy(), webhook.createdAt())
                 .with(webhook.format(), webhook.locale(), chatUrl)

@@ -57,10 +57,8 @@ public class Webhooks {
             return new WebhookOutcome.TooMany(config.perSpace());
         }
         WebhookView webhook = request.applyTo(defaults, 0);
-        primary.call(connection -> {
-            WebhookRows.add(connection, webhook, request.newChatUrl(defaults));
-            return webhook;
-        });
+        primary.call(
+                connection -> WebhookRows.add(connection, webhook, request.newChatUrl(defaults)));
         return fireIfActiveChat(webhook);
     }
 

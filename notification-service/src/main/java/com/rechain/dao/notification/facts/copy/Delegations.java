@@ -10,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /** Stores who delegates weight to whom, so that delegates can be notified of changes. */
 @ApplicationScoped
@@ -22,7 +24,6 @@ public class Delegations {
     private static final int ROWS_PER_INSERT = 1_000;
     private static final String ADD =
             "INSERT INTO delegation (space_id, delegator_id, scope, delegate_id) VALUES ";
-    private static final String VALUES = "(?, ?, ?, ?)";
     private static final String REMOVE =
             "DELETE FROM delegation WHERE space_id = ? AND delegator_id = ? AND scope = ?";
     private static final String FIND_ALL =
@@ -68,18 +69,14 @@ public class Delegations {
 
     /** Adds delegations that this service does not know yet. */
     public void add(UUID spaceId, List<Delegation> delegations) {
-        for (int from = 0; from < delegations.size(); from += ROWS_PER_INSERT) {
-            Sql insert = Sql.of(ADD);
-            String separator = "";
-            for (Delegation one :
-                    delegations.subList(
-                            from, Math.min(delegations.size(), from + ROWS_PER_INSERT))) {
-                insert.add(separator)
-                        .add(VALUES, spaceId, one.delegatorId(), one.scope(), one.delegateId());
-                separator = ", ";
-            }
-            primary.call(insert::update);
-        }
+        delegations.stream()
+                .gather(Gatherers.windowFixed(ROWS_PER_INSERT))
+                .forEach(some ->
+                        primary.call(Sql.of(ADD).rows(some, one -> row(spaceId, one))::update));
+    }
+
+    private static List<@Nullable Object> row(UUID spaceId, Delegation one) {
+        return Sql.row(spaceId, one.delegatorId(), one.scope(), one.delegateId());
     }
 
     /** Replaces the delegates that a member has for one scope. */

@@ -20,14 +20,12 @@ public class EndedActions {
     }
 
     public void add(UUID proposalId) {
-        primary.call(connection -> Sql.of(END).with(proposalId).update(connection));
+        primary.call(Sql.of(END).with(proposalId)::update);
     }
 
     /** Filters one or more ids to the proposals whose actions have ended. */
     public List<UUID> among(List<UUID> proposalIds) {
-        return primary.call(connection ->
-                Sql.of(ENDED)
-                        .add(Sql.marks(proposalIds.size()), proposalIds.toArray())
-                        .ids(connection));
+        return primary.call(
+                Sql.of(ENDED).add(Sql.marks(proposalIds.size()), proposalIds.toArray())::ids);
     }
 }

@@ -66,11 +66,11 @@ public class Installation {
 
     /** Records that the votes are imported up to the id {@code last}. */
     public void advanceVotes(UUID last) {
-        primary.call(connection -> Sql.of(ADVANCE).with(last, last).update(connection));
+        primary.call(Sql.of(ADVANCE).with(last, last)::update);
     }
 
     public void finishVotes() {
-        primary.call(connection -> Sql.of(FINISH).update(connection));
+        primary.call(Sql.of(FINISH)::update);
     }
 
     private Instant read() {

@@ -24,7 +24,7 @@ public class KnownSpaceNames {
 
     /** Saves the space's current name for a non-member, unless a name is already saved. */
     public void keep(UUID spaceId, UUID accountId) {
-        primary.call(connection -> Sql.of(KEEP).with(accountId, spaceId).update(connection));
+        primary.call(Sql.of(KEEP).with(accountId, spaceId)::update);
     }
 
     /** Replaces the saved name with the current one, which the non-member has just been shown. */
@@ -35,6 +35,6 @@ public class KnownSpaceNames {
 
     /** Deletes the saved name, because a member always sees the current name. */
     public void forget(UUID spaceId, UUID accountId) {
-        primary.call(connection -> Sql.of(FORGET).with(accountId, spaceId).update(connection));
+        primary.call(Sql.of(FORGET).with(accountId, spaceId)::update);
     }
 }

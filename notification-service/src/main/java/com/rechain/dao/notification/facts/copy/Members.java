@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,24 +51,20 @@ public class Members {
 
     /** Adds members of a space. Members who are known here stay as they are. */
     public void add(UUID spaceId, List<Member> members) {
-        for (int from = 0; from < members.size(); from += ROWS_PER_INSERT) {
-            Sql insert = Sql.of(ADD);
-            String separator = "";
-            for (Member member :
-                    members.subList(from, Math.min(members.size(), from + ROWS_PER_INSERT))) {
-                insert.add(separator)
-                        .add(VALUES, spaceId, member.accountId(), member.role(), member.active());
-                separator = ", ";
-            }
-            primary.call(insert::update);
-        }
+        members.stream()
+                .gather(Gatherers.windowFixed(ROWS_PER_INSERT))
+                .forEach(some ->
+                        primary.call(Sql.of(ADD).rows(some, one -> row(spaceId, one))::update));
+    }
+
+    private static List<@Nullable Object> row(UUID spaceId, Member member) {
+        return Sql.row(spaceId, member.accountId(), member.role(), member.active());
     }
 
     /** One page of the space's current members, sorted by id. */
     public List<UUID> active(UUID spaceId, @Nullable UUID after, int limit) {
         UUID from = after == null ? Ids.BEFORE_ALL : after;
-        return primary.call(
-                connection -> Sql.of(ACTIVE).with(spaceId, from, limit).ids(connection));
+        return primary.call(Sql.of(ACTIVE).with(spaceId, from, limit)::ids);
     }
 
     public List<UUID> admins(UUID spaceId) {
@@ -95,10 +92,7 @@ public class Members {
 
     private List<UUID> find(Predicate<SpaceRole> which, UUID spaceId) {
         Object[] roles = SpaceRole.ascending().stream().filter(which).toArray();
-        return primary.call(connection ->
-                Sql.of(WITH_ROLE)
-                        .with(spaceId)
-                        .add(Sql.marks(roles.length), roles)
-                        .ids(connection));
+        return primary.call(
+                Sql.of(WITH_ROLE).with(spaceId).add(Sql.marks(roles.length), roles)::ids);
     }
 }

@@ -153,9 +153,7 @@ public class Proposals {
      * pause} ago.
      */
     public boolean markReminded(UUID id, Instant now, Duration pause) {
-        return primary.call(connection ->
-                Sql.of(MARK_REMINDED).with(now, id, now.minus(pause)).update(connection))
-                == 1;
+        return primary.call(Sql.of(MARK_REMINDED).with(now, id, now.minus(pause))::update) == 1;
     }
 
     /** When the voters were last reminded; empty if they never were. */
@@ -222,6 +220,6 @@ public class Proposals {
     }
 
     private void update(String sql, @Nullable Object... parameters) {
-        primary.call(connection -> Sql.of(sql).with(parameters).update(connection));
+        primary.call(Sql.of(sql).with(parameters)::update);
     }
 }

@@ -4,8 +4,9 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -40,16 +41,12 @@ public class SpaceTimeZones {
         if (spaceIds.isEmpty()) {
             return Map.of();
         }
-        List<Map.Entry<UUID, String>> found =
-                primary.call(connection ->
-                        Sql.of(FIND)
-                                .add(Sql.marks(spaceIds.size()), spaceIds.toArray())
-                                .list(
-                                        connection,
-                                        row ->
-                                                Map.entry(
-                                                        Columns.id(row, "space_id"),
-                                                        row.getString("time_zone"))));
-        return found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Sql select = Sql.of(FIND).add(Sql.marks(spaceIds.size()), spaceIds.toArray());
+        return primary.call(connection -> select.list(connection, SpaceTimeZones::zone)).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Map.Entry<UUID, String> zone(ResultSet row) throws SQLException {
+        return Map.entry(Columns.id(row, "space_id"), row.getString("time_zone"));
     }
 }

@@ -70,7 +70,7 @@ public class Spaces {
     }
 
     public void markComplete(UUID id) {
-        primary.call(connection -> Sql.of(COMPLETE).with(id).update(connection));
+        primary.call(Sql.of(COMPLETE).with(id)::update);
     }
 
     /** Returns names by id, fetching missing ones from user-service. Call outside a transaction. */

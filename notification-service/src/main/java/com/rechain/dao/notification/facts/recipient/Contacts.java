@@ -4,7 +4,9 @@ import com.rechain.dao.platform.domain.userservice.BulkCalls;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import com.rechain.dao.platform.domain.userservice.IdsRequest;
 import com.rechain.dao.platform.domain.userservice.PeopleApi;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.BallotLinksRequest;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.LinkResponse;
+import com.rechain.dao.platform.domain.userservice.PeopleApi.MeetingLinksRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.NotFoundException;
 import java.util.Collection;
@@ -40,8 +42,7 @@ public class Contacts {
      */
     public Map<UUID, String> ballotLinks(UUID spaceId, UUID proposalId, List<UUID> accountIds) {
         try {
-            return users.ballotLinks(
-                            new PeopleApi.BallotLinksRequest(spaceId, proposalId, accountIds))
+            return users.ballotLinks(new BallotLinksRequest(spaceId, proposalId, accountIds))
                     .paths();
         } catch (NotFoundException _) {
             return Map.of();
@@ -55,8 +56,7 @@ public class Contacts {
                         accountIds,
                         some ->
                                 users.meetingLinks(
-                                                new PeopleApi.MeetingLinksRequest(
-                                                        spaceId, meetingId, some))
+                                                new MeetingLinksRequest(spaceId, meetingId, some))
                                         .paths()
                                         .entrySet())
                 .forEach(found -> paths.put(found.getKey(), found.getValue()));

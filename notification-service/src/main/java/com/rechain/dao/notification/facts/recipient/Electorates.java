@@ -15,6 +15,8 @@ import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.NotFoundException;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,6 +78,19 @@ public class Electorates implements Audience {
         }
     }
 
+    /**
+     * Filters any number of ids to eligible voters without a ballot.
+     *
+     * @param withRepresented whether to keep voters whose delegate has voted
+     */
+    public List<UUID> missingAmong(UUID proposalId, boolean withRepresented, Collection<UUID> ids) {
+        return BulkCalls.of(
+                ids,
+                some ->
+                        votes.missingAmong(proposalId, withRepresented, new IdsRequest(some))
+                                .voters());
+    }
+
     /** Returns the contacts of the invitees in a frozen electorate, by invitation id. */
     public Map<UUID, InviteeContact> invitees(UUID spaceId, List<UUID> invitationIds) {
         List<InviteeContact> found =
@@ -89,16 +104,13 @@ public class Electorates implements Audience {
         List<UnclaimedInvitee> listed = Objects.requireNonNullElse(page.invitees(), List.of());
         Map<UUID, InviteeContact> known =
                 invitees(spaceId, listed.stream().map(UnclaimedInvitee::invitationId).toList());
-        return new RecipientPage(
-                page.voters(),
-                listed.stream()
-                        .filter(one -> known.containsKey(one.invitationId()))
-                        .collect(
-                                Collectors.toMap(
-                                        UnclaimedInvitee::id,
-                                        one ->
-                                                Objects.requireNonNull(
-                                                        known.get(one.invitationId())))),
-                page.next());
+        Map<UUID, InviteeContact> byElectorateId = new HashMap<>();
+        for (UnclaimedInvitee one : listed) {
+            InviteeContact contact = known.get(one.invitationId());
+            if (contact != null) {
+                byElectorateId.put(one.id(), contact);
+            }
+        }
+        return new RecipientPage(page.voters(), byElectorateId, page.next());
     }
 }

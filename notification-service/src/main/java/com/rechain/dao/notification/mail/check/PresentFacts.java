@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 /**
  * The current data that decides whether the notifications in a batch of mails are still valid. Each
  * lookup runs when the first mail needs it, and throws if a service does not respond.
+ *
  * @param standings each account's relation to a space: member, invited, banned and so on
  * @param missingVoters by proposal, the eligible recipients who have not voted
  * @param endedActions the proposals whose actions cannot be started again

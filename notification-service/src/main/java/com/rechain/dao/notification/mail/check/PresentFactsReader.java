@@ -1,10 +1,10 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.copy.Delegations;
 import com.rechain.dao.notification.facts.copy.Delegations.Edge;
 import com.rechain.dao.notification.facts.copy.EndedActions;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
+import com.rechain.dao.notification.facts.recipient.Electorates;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.news.feed.Notification;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
@@ -36,7 +36,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @ApplicationScoped
 public class PresentFactsReader {
     private final PeopleApi users;
-    private final VotingServiceApi votes;
+    private final Electorates electorates;
     private final ProposalServiceApi discussions;
     private final InvitationCheck invitations;
     private final Preferences preferences;
@@ -46,7 +46,7 @@ public class PresentFactsReader {
 
     PresentFactsReader(
             @RestClient PeopleApi users,
-            @RestClient VotingServiceApi votes,
+            Electorates electorates,
             @RestClient ProposalServiceApi discussions,
             InvitationCheck invitations,
             Preferences preferences,
@@ -54,7 +54,7 @@ public class PresentFactsReader {
             EndedActions endedActions,
             Clock clock) {
         this.users = users;
-        this.votes = votes;
+        this.electorates = electorates;
         this.discussions = discussions;
         this.invitations = invitations;
         this.preferences = preferences;
@@ -120,15 +120,7 @@ public class PresentFactsReader {
                                             && proposalId.equals(news.proposalId()));
             // The opening is also sent to members whose delegate has voted: they can overrule it.
             boolean withRepresented = kind == NotificationKind.VOTE_OPENED;
-            missing.addAll(
-                    BulkCalls.of(
-                            readers,
-                            some ->
-                                    votes.missingAmong(
-                                                    proposalId,
-                                                    withRepresented,
-                                                    new IdsRequest(some))
-                                            .voters()));
+            missing.addAll(electorates.missingAmong(proposalId, withRepresented, readers));
         }
         return missing;
     }

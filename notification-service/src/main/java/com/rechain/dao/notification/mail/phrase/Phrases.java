@@ -73,11 +73,7 @@ public class Phrases {
     }
 
     Properties of(Language language) {
-        Properties found = texts.get(language);
-        if (found == null) {
-            throw new IllegalArgumentException("No texts in " + language);
-        }
-        return found;
+        return Objects.requireNonNull(texts.get(language));
     }
 
     /** Wraps the value in bidi isolates if it may differ in direction from the text around it. */

@@ -10,6 +10,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,12 +67,15 @@ public class InvitationMailReports {
         this.config = config;
     }
 
-    private record Report(String state, UUID linkId) {}
+    private record Report(String state, UUID linkId) {
+        static Report read(ResultSet row) throws SQLException {
+            return new Report(row.getString(1), Columns.id(row, 2));
+        }
+    }
 
     /** Stores that the reader does not want the mail with this link. */
     public void addUnsubscribed(UUID linkId) {
-        primary.call(connection ->
-                Sql.of(ADD).add("VALUES ('UNSUBSCRIBED', ?)", linkId).update(connection));
+        primary.call(Sql.of(ADD).add("VALUES ('UNSUBSCRIBED', ?)", linkId)::update);
     }
 
     /** Stores reports about these outcomes. Runs no SQL for mails sent without delay. */
@@ -135,13 +139,9 @@ public class InvitationMailReports {
         if (!isDue.getAsBoolean()) {
             return;
         }
-        primary
-                .call(connection ->
-                        Sql.of(WAITING)
-                                .list(
-                                        connection,
-                                        row -> new Report(row.getString(1), Columns.id(row, 2))))
-                .stream()
+        List<Report> waiting =
+                primary.call(connection -> Sql.of(WAITING).list(connection, Report::read));
+        waiting.stream()
                 .collect(
                         Collectors.groupingBy(
                                 Report::state,

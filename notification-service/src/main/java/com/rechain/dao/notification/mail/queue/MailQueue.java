@@ -86,10 +86,7 @@ public class MailQueue {
                 expiresAt != null && expiresAt.isBefore(latestGiveUpAt)
                         ? expiresAt
                         : latestGiveUpAt;
-        primary.call(connection -> {
-            rows.insertRequested(connection, mail, giveUpAt, now);
-            return mail;
-        });
+        primary.call(connection -> rows.insertRequested(connection, mail, giveUpAt, now));
     }
 
     /**

@@ -75,9 +75,9 @@ class MailRows {
     /** The number of waiting mails, and when the oldest was queued (null if there are none). */
     record Waiting(long number, @Nullable Instant oldest) {}
 
-    void insertRequested(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
+    int insertRequested(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
             throws SQLException {
-        Sql.of(REQUEST)
+        return Sql.of(REQUEST)
                 .with(mail.id(), mail.kind(), mail.accountId(), mail.address(), mail.locale())
                 .with(
                         mail.linkId(),

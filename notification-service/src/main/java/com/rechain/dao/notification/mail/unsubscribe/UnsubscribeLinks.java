@@ -13,7 +13,6 @@ import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and verifies unsubscribe links. A link contains its {@link Subscription} and a signature,
@@ -85,12 +84,8 @@ public class UnsubscribeLinks {
         return new Subscription(
                 UUID.fromString(parts[0].replace(NO_ACCOUNT_PREFIX, "")),
                 !parts[0].startsWith(NO_ACCOUNT_PREFIX),
-                kind(parts[1]),
+                parts[1].equals(SEVERAL_KINDS) ? null : NotificationKind.valueOf(parts[1]),
                 Language.valueOf(parts[2]));
-    }
-
-    private static @Nullable NotificationKind kind(String name) {
-        return name.equals(SEVERAL_KINDS) ? null : NotificationKind.valueOf(name);
     }
 
     private byte[] signature(byte[] text) {

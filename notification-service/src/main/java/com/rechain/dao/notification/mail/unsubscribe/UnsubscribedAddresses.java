@@ -26,21 +26,19 @@ public class UnsubscribedAddresses {
     }
 
     void add(UUID mailboxId) {
-        primary.call(connection -> Sql.of(ADD).with(mailboxId).update(connection));
+        primary.call(Sql.of(ADD).with(mailboxId)::update);
     }
 
     /** Filters one or more mailbox ids (hashes of mail addresses) to the unsubscribed ones. */
     public List<UUID> among(List<UUID> mailboxIds) {
-        return primary.call(connection ->
-                Sql.of(FIND)
-                        .add(Sql.marks(mailboxIds.size()), mailboxIds.toArray())
-                        .ids(connection));
+        return primary.call(
+                Sql.of(FIND).add(Sql.marks(mailboxIds.size()), mailboxIds.toArray())::ids);
     }
 
     /** Turns an address's opt-out into a preference of its account, where it can be changed. */
     @Transactional
     public void moveTo(UUID accountId, UUID mailboxId) {
-        if (primary.call(connection -> Sql.of(REMOVE).with(mailboxId).update(connection)) == 1) {
+        if (primary.call(Sql.of(REMOVE).with(mailboxId)::update) == 1) {
             preferences.stopMail(accountId, Set.of(NotificationKind.INVITED));
         }
     }

@@ -13,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -54,15 +53,16 @@ public class Notifications {
     public void notifyAccounts(NotificationEvent news, Collection<UUID> accountIds) {
         Instant now = clock.instant();
         Map<UUID, ChannelTimings> timings = preferences.of(accountIds, news.kind(), news.spaceId());
-        List<NewRow> rows = new ArrayList<>();
         // Insert in key order, so that two transactions cannot deadlock.
-        accountIds.stream()
-                .distinct()
-                .filter(account -> !account.equals(news.actorId()))
-                .sorted()
-                .map(account -> row(account, Objects.requireNonNull(timings.get(account)), now))
-                .filter(row -> row.shownAt() != null || row.mailAt() != null)
-                .forEach(rows::add);
+        List<NewRow> rows =
+                accountIds.stream()
+                        .distinct()
+                        .filter(account -> !account.equals(news.actorId()))
+                        .sorted()
+                        .map(account ->
+                                row(account, Objects.requireNonNull(timings.get(account)), now))
+                        .filter(row -> row.shownAt() != null || row.mailAt() != null)
+                        .toList();
         if (!rows.isEmpty()) {
             summaries.markWaiting(
                     rows.stream().filter(NewRow::waitsForSummary).map(NewRow::accountId).toList());

@@ -80,7 +80,7 @@ public class DailySummaries {
     @Transactional(Transactional.TxType.MANDATORY)
     public void planAgain(UUID accountId) {
         Instant now = clock.instant();
-        primary.call(connection -> Sql.of(PLAN_AGAIN).with(now, accountId).update(connection));
+        primary.call(Sql.of(PLAN_AGAIN).with(now, accountId)::update);
     }
 
     /**

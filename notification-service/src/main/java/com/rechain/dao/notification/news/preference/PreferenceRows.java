@@ -34,6 +34,7 @@ final class PreferenceRows {
 
     /**
      * A person's row in {@code preference_set}: the settings that apply to all kinds.
+     *
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
      */

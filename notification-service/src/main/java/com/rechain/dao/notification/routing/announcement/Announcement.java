@@ -32,7 +32,7 @@ record Announcement(
         return Objects.requireNonNull(news.proposalId(), "An announcement has a proposal");
     }
 
-    Announcement atNextPage(UUID until, Instant lease) {
+    Announcement withProgress(@Nullable UUID until, Instant lease) {
         return new Announcement(id, news, handles, until, lease);
     }
 }

@@ -112,12 +112,8 @@ public class Announcements {
     Optional<Announcement> lease(Announcement due) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
-        return primary.call(connection ->
-                Sql.of(LEASE).with(until, due.id(), now, due.toldUntil()).update(connection))
-                        == 1
-                ? Optional.of(
-                        new Announcement(
-                                due.id(), due.news(), due.handles(), due.toldUntil(), until))
+        return primary.call(Sql.of(LEASE).with(until, due.id(), now, due.toldUntil())::update) == 1
+                ? Optional.of(due.withProgress(due.toldUntil(), until))
                 : Optional.empty();
     }
 
@@ -137,7 +133,9 @@ public class Announcements {
         }
         notifyMembers(announcement, page.ids());
         notifyInvitees(announcement, page.invitees().values());
-        return next == null ? Optional.empty() : Optional.of(announcement.atNextPage(next, until));
+        return next == null
+                ? Optional.empty()
+                : Optional.of(announcement.withProgress(next, until));
     }
 
     private void notifyInvitees(Announcement announcement, Collection<InviteeContact> invitees) {
@@ -177,10 +175,8 @@ public class Announcements {
     }
 
     private int remove(Announcement announcement) {
-        return primary.call(connection ->
-                Sql.of(REMOVE)
-                        .with(announcement.id(), announcement.leasedUntil())
-                        .update(connection));
+        return primary.call(
+                Sql.of(REMOVE).with(announcement.id(), announcement.leasedUntil())::update);
     }
 
     /** The end of a lease. It identifies the lease, so it is cut to the column's precision. */

@@ -172,9 +172,8 @@ public class CommentEventHandler implements EventHandler {
     /** The notification variant for a moderation action; empty if it notifies no one. */
     private static Optional<Variant> variant(String action) {
         return switch (action) {
-            case "COMMENT_HIDDEN" -> Optional.of(Variant.COMMENT_HIDDEN);
-            case "COMMENT_SHOWN" -> Optional.of(Variant.COMMENT_SHOWN);
-            case "COMMENT_TAKEN_DOWN" -> Optional.of(Variant.COMMENT_TAKEN_DOWN);
+            case "COMMENT_HIDDEN", "COMMENT_SHOWN", "COMMENT_TAKEN_DOWN" ->
+                    Optional.of(Variant.valueOf(action));
             case "MEMBER_MUTED" -> Optional.of(Variant.MUTED);
             case "MEMBER_UNMUTED" -> Optional.of(Variant.UNMUTED);
             default -> Optional.empty();

@@ -171,12 +171,14 @@ public class ProposalEventHandler implements EventHandler {
         switch (event.type()) {
             case STARTED -> {
                 proposals.open(proposal, required(facts.startedAt(), "startedAt"), clock.instant());
-                announce(proposal, VoteMessage.OPENING, NotificationKind.VOTE_OPENED, null);
+                if (proposal.kind().sends(VoteMessage.OPENING)) {
+                    announcements.add(news(NotificationKind.VOTE_OPENED, proposal));
+                }
             }
             case EXTENDED -> proposals.moveEnd(proposal, required(facts.endsAt(), "endsAt"));
             case CONCLUDED -> {
                 proposals.close(proposal.id());
-                announce(proposal, VoteMessage.RESULT, NotificationKind.RESULT, outcome(facts));
+                announceResult(proposal, outcome(facts));
             }
             case CANCELED -> {
                 proposals.close(proposal.id());
@@ -184,11 +186,7 @@ public class ProposalEventHandler implements EventHandler {
                     return;
                 }
                 if (proposal.phase() == VotePhase.OPEN) {
-                    announce(
-                            proposal,
-                            VoteMessage.RESULT,
-                            NotificationKind.RESULT,
-                            Variant.CANCELED);
+                    announceResult(proposal, Variant.CANCELED);
                 }
                 // A cancellation by the platform is a failed vote, not an act of moderation.
                 if (new UUID(0, 0).equals(facts.canceledBy())) {
@@ -211,15 +209,14 @@ public class ProposalEventHandler implements EventHandler {
         }
     }
 
-    private void announce(
-            KnownProposal proposal,
-            VoteMessage message,
-            NotificationKind kind,
-            @Nullable Variant variant) {
-        if (!proposal.kind().sends(message)) {
-            return;
+    private void announceResult(KnownProposal proposal, Variant result) {
+        if (proposal.kind().sends(VoteMessage.RESULT)) {
+            announcements.add(news(NotificationKind.RESULT, proposal).of(result));
         }
-        announcements.add(NotificationEvent.ofProposal(kind, proposal.id(), proposal).of(variant));
+    }
+
+    private static NotificationEvent news(NotificationKind kind, KnownProposal proposal) {
+        return NotificationEvent.ofProposal(kind, proposal.id(), proposal);
     }
 
     private void notifyAuthor(
@@ -239,9 +236,7 @@ public class ProposalEventHandler implements EventHandler {
     /** Reuses the announcement's subject, so that an author who can vote is notified only once. */
     private void notifyAuthorOfFailedVote(KnownProposal proposal, @Nullable String reason) {
         notifications.notifyAccounts(
-                NotificationEvent.ofProposal(NotificationKind.RESULT, proposal.id(), proposal)
-                        .of(Variant.CANCELED)
-                        .because(reason),
+                news(NotificationKind.RESULT, proposal).of(Variant.CANCELED).because(reason),
                 List.of(proposal.authorId()));
     }
 
@@ -259,12 +254,8 @@ public class ProposalEventHandler implements EventHandler {
     private static Variant outcome(ProposalFacts facts) {
         String outcome = required(facts.outcome(), "outcome");
         return switch (outcome) {
-            case "SUCCEEDED" -> Variant.SUCCEEDED;
-            case "DEFEATED" -> Variant.DEFEATED;
-            case "NO_QUORUM" -> Variant.NO_QUORUM;
-            case "TIED" -> Variant.TIED;
-            case "VETOED" -> Variant.VETOED;
-            case "SURVEY_DONE" -> Variant.SURVEY_DONE;
+            case "SUCCEEDED", "DEFEATED", "NO_QUORUM", "TIED", "VETOED", "SURVEY_DONE" ->
+                    Variant.valueOf(outcome);
             default -> throw new PoisonEventException("its outcome " + outcome + " is not known");
         };
     }

@@ -66,19 +66,14 @@ class MailsAndSettings implements PersonalData {
         PreferencesView chosen = preferences.view(personId);
         document.value("preferences", chosen.items());
         document.value("summaryHour", chosen.summaryHour());
-        document.list("mails", mails(personId));
+        document.list(
+                "mails", PageQuery.byId(MAILS, personId, OwnMail::id, MailsAndSettings::mail));
         document.list(
                 "meetingNotices",
                 PageQuery.byId(NOTICES, personId, OwnNotice::meetingId, MailsAndSettings::notice));
-        document.list("webhooks", webhooks(personId));
-    }
-
-    private static PageQuery<OwnMail> mails(UUID personId) {
-        return PageQuery.byId(MAILS, personId, OwnMail::id, MailsAndSettings::mail);
-    }
-
-    private static PageQuery<OwnWebhook> webhooks(UUID personId) {
-        return PageQuery.byId(WEBHOOKS, personId, OwnWebhook::id, MailsAndSettings::webhook);
+        document.list(
+                "webhooks",
+                PageQuery.byId(WEBHOOKS, personId, OwnWebhook::id, MailsAndSettings::webhook));
     }
 
     private static OwnNotice notice(ResultSet row) throws SQLException {

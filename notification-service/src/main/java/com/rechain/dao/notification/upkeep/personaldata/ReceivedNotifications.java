@@ -40,12 +40,10 @@ class ReceivedNotifications implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        document.list("notifications", notifications(personId));
-    }
-
-    private static PageQuery<OwnNotification> notifications(UUID personId) {
-        return PageQuery.byId(
-                READ, personId, OwnNotification::id, ReceivedNotifications::notification);
+        document.list(
+                "notifications",
+                PageQuery.byId(
+                        READ, personId, OwnNotification::id, ReceivedNotifications::notification));
     }
 
     private static OwnNotification notification(ResultSet row) throws SQLException {

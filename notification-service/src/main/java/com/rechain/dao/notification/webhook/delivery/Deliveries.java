@@ -81,10 +81,7 @@ public class Deliveries {
         NewDelivery test =
                 new NewDelivery(
                         id, saved.webhookId(), saved.spaceId(), id, WebhookEvents.TEST, body);
-        primary.call(connection -> {
-            DeliveryRows.add(connection, test, now);
-            return test;
-        });
+        primary.call(connection -> DeliveryRows.add(connection, test, now));
     }
 
     /** Whether any active webhook of the space subscribes to the event. */
@@ -147,10 +144,8 @@ public class Deliveries {
                         : null;
         String detail =
                 isChat ? ChatAddress.withoutSecret(result.detail(), target.url()) : result.detail();
-        primary.call(connection -> {
-            DeliveryRows.end(connection, delivery, result, detail, state, nextAttemptAt, now);
-            return delivery;
-        });
+        primary.call(connection ->
+                DeliveryRows.end(connection, delivery, result, detail, state, nextAttemptAt, now));
     }
 
     /**

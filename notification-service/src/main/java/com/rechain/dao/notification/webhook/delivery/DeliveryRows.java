@@ -50,8 +50,8 @@ final class DeliveryRows {
             UUID id, UUID webhookId, UUID spaceId, UUID eventId, String event, String body) {}
 
     /** Adds a delivery, unless the webhook has one for this event. */
-    static void add(Connection connection, NewDelivery delivery, Instant now) throws SQLException {
-        Sql.of(ADD)
+    static int add(Connection connection, NewDelivery delivery, Instant now) throws SQLException {
+        return Sql.of(ADD)
                 .with(delivery.id(), delivery.webhookId(), delivery.spaceId(), delivery.eventId())
                 .with(delivery.event(), delivery.body(), now, now)
                 .update(connection);
@@ -62,7 +62,7 @@ final class DeliveryRows {
      *
      * @param next when it is tried again; null if it is not
      */
-    static void end(
+    static int end(
             Connection connection,
             ClaimedDelivery delivery,
             WebhookResult result,
@@ -80,7 +80,9 @@ final class DeliveryRows {
         Sql.of(END_ATTEMPT)
                 .with(now, name, detail, delivery.id(), delivery.attempt())
                 .update(connection);
-        Sql.of(END).with(state, next, delivery.id(), delivery.claimedUntil()).update(connection);
+        return Sql.of(END)
+                .with(state, next, delivery.id(), delivery.claimedUntil())
+                .update(connection);
     }
 
     /** Makes a delivery due now. Returns false if the webhook has no such delivery. */

@@ -1,6 +1,5 @@
 package com.rechain.dao.notification.mail.meeting.compose;
 
-import com.rechain.dao.notification.facts.client.VotingServiceApi;
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.facts.recipient.Electorates;
 import com.rechain.dao.notification.facts.recipient.MailLink;
@@ -46,7 +45,6 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @ApplicationScoped
 class MeetingMailCheck {
     private final ElectorateApi users;
-    private final VotingServiceApi votes;
     private final Electorates electorates;
     private final Contacts contacts;
     private final InvitationCheck invitations;
@@ -55,14 +53,12 @@ class MeetingMailCheck {
 
     MeetingMailCheck(
             @RestClient ElectorateApi users,
-            @RestClient VotingServiceApi votes,
             Electorates electorates,
             Contacts contacts,
             InvitationCheck invitations,
             Preferences preferences,
             Clock clock) {
         this.users = users;
-        this.votes = votes;
         this.electorates = electorates;
         this.contacts = contacts;
         this.invitations = invitations;
@@ -140,15 +136,7 @@ class MeetingMailCheck {
         List<UUID> missing = new ArrayList<>();
         for (MeetingVote vote : meeting.votes()) {
             if (vote.outcome() == null) {
-                missing.addAll(
-                        BulkCalls.of(
-                                remaining,
-                                some ->
-                                        votes.missingAmong(
-                                                        vote.proposalId(),
-                                                        false,
-                                                        new IdsRequest(some))
-                                                .voters()));
+                missing.addAll(electorates.missingAmong(vote.proposalId(), false, remaining));
                 missing.forEach(remaining::remove);
             }
         }
