@@ -9,7 +9,6 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
@@ -18,7 +17,6 @@ import com.rechain.dao.proposal.proposal.api.RequiredSpace;
 import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceReference;
 import com.rechain.dao.proposal.space.directory.SpaceDirectory;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -146,17 +144,16 @@ public class CalendarResource {
         if (spaceId == null) {
             return RequiredSpace.missing();
         }
-        return switch (permissions.admit(spaceId, userId, SpaceRole.MEMBER)) {
-            case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
-            case PermissionOutcome.Admitted _ ->
-                    Response.ok(
-                                    new CalendarAddressView(
-                                            spaceId,
-                                            "/api/v1/proposals/calendar/"
-                                                    + addresses.renew(spaceId, userId)))
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
-                            .build();
-        };
+        return permissions
+                .admit(spaceId, userId, SpaceRole.MEMBER)
+                .whenAdmitted(_ ->
+                        Response.ok(
+                                        new CalendarAddressView(
+                                                spaceId,
+                                                "/api/v1/proposals/calendar/"
+                                                        + addresses.renew(spaceId, userId)))
+                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .build());
     }
 
     private Response calendar(UUID spaceId, SpaceAccess granted, @Nullable String ifNoneMatch) {

@@ -132,28 +132,16 @@ public class CommentReads {
     private static Page<CommentView> read(
             Connection connection, UUID proposalId, int limit, @Nullable String cursor)
             throws SQLException {
-        Position after =
-                cursor == null ? new Position(BEGINNING, Ids.BEFORE_ALL) : Position.read(cursor);
+        Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
+        Instant createdAt = after == null ? BEGINNING : after.instant(0);
+        if (createdAt.isBefore(BEGINNING) || createdAt.isAfter(END)) {
+            throw PageParameters.foreignCursor();
+        }
+        UUID id = after == null ? Ids.BEFORE_ALL : after.uuid(1);
         List<CommentView> comments =
                 Sql.of(READ)
-                        .with(
-                                proposalId,
-                                after.createdAt(),
-                                after.createdAt(),
-                                after.id(),
-                                limit + 1)
+                        .with(proposalId, createdAt, createdAt, id, limit + 1)
                         .list(connection, row -> CommentRows.read(row).view());
         return Page.of(comments, limit, last -> Cursor.encode(last.createdAt(), last.id()));
-    }
-
-    private record Position(Instant createdAt, UUID id) {
-        static Position read(String text) {
-            Cursor cursor = Cursor.decode(text, 2);
-            Instant createdAt = cursor.instant(0);
-            if (createdAt.isBefore(BEGINNING) || createdAt.isAfter(END)) {
-                throw PageParameters.foreignCursor();
-            }
-            return new Position(createdAt, cursor.uuid(1));
-        }
     }
 }

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
@@ -19,7 +18,6 @@ import com.rechain.dao.proposal.proposal.api.PageParameters;
 import com.rechain.dao.proposal.proposal.state.ProposalState;
 import com.rechain.dao.proposal.search.ProposalCacheTags;
 import com.rechain.dao.proposal.search.ProposalReads;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -177,9 +175,9 @@ public class CommentResource {
                     id,
                     _ -> addTo(space.get(), id, userId, key, given));
         }
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
                         row.isDraft()
                                 ? ProblemResponses.of(
@@ -192,13 +190,14 @@ public class CommentResource {
 
     private Response addTo(
             UUID spaceId, UUID id, UUID userId, @Nullable String key, CommentRequest given) {
-        return switch (permissions.admitToOpen(spaceId, userId, SpaceRole.MEMBER)) {
-            case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
-            case PermissionOutcome.Admitted _ ->
-                    idempotency.once(
-                            IdempotentRequest.of(id, userId, key, "POST comments", given),
-                            () -> CommentResponses.of(comments.add(spaceId, id, userId, given)));
-        };
+        return permissions
+                .admitToOpen(spaceId, userId, SpaceRole.MEMBER)
+                .whenAdmitted(_ ->
+                        idempotency.once(
+                                IdempotentRequest.of(id, userId, key, "POST comments", given),
+                                () ->
+                                        CommentResponses.of(
+                                                comments.add(spaceId, id, userId, given))));
     }
 
     @DELETE
@@ -215,16 +214,13 @@ public class CommentResource {
     @Problems("forbidden")
     public Response takeDown(@PathParam("id") UUID id, @PathParam("commentId") UUID commentId) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row -> {
                     // Authors may take down their own comments even after leaving the space, so
                     // only moderators need to be members.
-                    boolean moderator =
-                            permissions.admit(row.spaceId(), userId, SpaceRole.MEMBER)
-                                            instanceof PermissionOutcome.Admitted(SpaceRole role)
-                                    && role.moderates();
+                    boolean moderator = permissions.moderates(row.spaceId(), userId);
                     return CommentResponses.of(
                             comments.takeDown(row.spaceId(), id, commentId, userId, moderator));
                 });

@@ -4,7 +4,6 @@ import com.rechain.dao.platform.domain.fileuse.FileUseRequest;
 import com.rechain.dao.platform.domain.fileuse.FileUseView;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.platform.file.FileReferences;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -100,16 +99,17 @@ public class ReferencedFiles {
     public void addToMeeting(UUID meetingId, String texts) {
         Collection<FileKey> files = FileReferences.in(texts);
         if (!files.isEmpty()) {
-            primary.call(
-                    Sql.of(ADD_TO_MEETING).rows(files, file -> Sql.row(meetingId, file.hash()))
-                            ::update);
+            primary.call(connection ->
+                    Sql.of(ADD_TO_MEETING)
+                            .rows(files, file -> Sql.row(meetingId, file.hash()))
+                            .update(connection));
         }
     }
 
     /** Removes the references of a comment whose texts were erased. */
     @Transactional(TxType.MANDATORY)
     public void forget(UUID proposalId, UUID commentId) {
-        primary.call(connection -> Sql.of(FORGET).with(proposalId, commentId).update(connection));
+        primary.call(Sql.of(FORGET).with(proposalId, commentId)::update);
     }
 
     public List<String> of(UUID proposalId, UUID commentId) {
@@ -126,10 +126,7 @@ public class ReferencedFiles {
 
     /** The published proposals of a space whose texts refer to a file. */
     public List<UUID> proposalsWith(UUID spaceId, FileKey file) {
-        return primary.call(connection ->
-                Sql.of(PUBLISHED)
-                        .with(file.hash(), spaceId, REHEARSAL_AUTHOR_ID)
-                        .list(connection, row -> Columns.id(row, 1)));
+        return primary.call(Sql.of(PUBLISHED).with(file.hash(), spaceId, REHEARSAL_AUTHOR_ID)::ids);
     }
 
     /** Filters the requested files to the ones in use. */

@@ -47,15 +47,11 @@ class AuthoredProposals implements PersonalData {
         Instant now = clock.instant();
         document.list(
                 "proposals",
-                proposals(personId),
+                PageQuery.byId(PROPOSALS, personId, ProposalRow::id, ProposalRows::read),
                 (proposal, entry) -> {
                     entry.fields(ProposalView.of(proposal, now));
                     entry.list("versions", wordings(proposal.id()));
                 });
-    }
-
-    private static PageQuery<ProposalRow> proposals(UUID personId) {
-        return PageQuery.byId(PROPOSALS, personId, ProposalRow::id, ProposalRows::read);
     }
 
     private static PageQuery<OwnWording> wordings(UUID proposalId) {

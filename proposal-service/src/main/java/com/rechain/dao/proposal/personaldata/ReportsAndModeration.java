@@ -47,17 +47,14 @@ class ReportsAndModeration implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        document.list("reports", reports(personId));
-        document.list("moderation", entries(personId));
-    }
-
-    private static PageQuery<OwnReport> reports(UUID personId) {
-        return PageQuery.byId(
-                REPORTS, personId, OwnReport::commentId, ReportsAndModeration::report);
-    }
-
-    private static PageQuery<ModeratedAction> entries(UUID personId) {
-        return PageQuery.byId(ENTRIES, personId, ModeratedAction::id, ReportsAndModeration::entry);
+        document.list(
+                "reports",
+                PageQuery.byId(
+                        REPORTS, personId, OwnReport::commentId, ReportsAndModeration::report));
+        document.list(
+                "moderation",
+                PageQuery.byId(
+                        ENTRIES, personId, ModeratedAction::id, ReportsAndModeration::entry));
     }
 
     private static OwnReport report(ResultSet row) throws SQLException {

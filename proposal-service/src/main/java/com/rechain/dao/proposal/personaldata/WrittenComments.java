@@ -50,17 +50,13 @@ class WrittenComments implements PersonalData {
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
         document.list(
                 "comments",
-                comments(personId),
+                PageQuery.byId(COMMENTS, personId, OwnComment::id, WrittenComments::comment),
                 (comment, entry) -> {
                     entry.fields(comment);
                     if (comment.hasEarlierTexts()) {
                         entry.list("earlierTexts", earlier(comment.id()));
                     }
                 });
-    }
-
-    private static PageQuery<OwnComment> comments(UUID personId) {
-        return PageQuery.byId(COMMENTS, personId, OwnComment::id, WrittenComments::comment);
     }
 
     private static PageQuery<EarlierText> earlier(UUID commentId) {

@@ -5,7 +5,6 @@ import com.rechain.dao.platform.cache.response.ResponseCache;
 import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
-import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.proposal.ProposalConfig;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.ProposalRows;
@@ -17,7 +16,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 
 /**
  * Reads the rules and the newest public versions of published proposals. They are the same for
@@ -39,12 +37,12 @@ public class PublicTextReads {
         this.responseCaches = responseCaches;
         this.reads = reads;
         this.config = config;
-        rules = cache("proposal-rules", "the canonical rules", row -> _ -> rulesOf(row));
+        rules = cache("proposal-rules", "the canonical rules", (row, _) -> rulesOf(row));
         versions =
                 cache(
                         "proposal-versions",
                         "the newest wordings that have been public",
-                        row -> connection -> versionsOf(row, connection));
+                        this::versionsOf);
     }
 
     /** The canonical rules of a published proposal. Their ETag is their hash. */
@@ -57,10 +55,11 @@ public class PublicTextReads {
         return versions.find(id);
     }
 
-    private ResponseCache<UUID> cache(
-            String name,
-            String meaning,
-            Function<ProposalRow, SqlFunction<Connection, PreparedResponse>> text) {
+    private interface TextReader {
+        PreparedResponse read(ProposalRow proposal, Connection connection) throws SQLException;
+    }
+
+    private ResponseCache<UUID> cache(String name, String meaning, TextReader text) {
         return responseCaches.create(
                 ResponseCacheFactory.<UUID>named(name, meaning)
                         .keyedBy("a published proposal's id", UUID::fromString)
@@ -74,9 +73,7 @@ public class PublicTextReads {
     }
 
     private Versioned<Optional<PreparedResponse>> load(
-            UUID id,
-            long requiredMicros,
-            Function<ProposalRow, SqlFunction<Connection, PreparedResponse>> text) {
+            UUID id, long requiredMicros, TextReader text) {
         return reads.read(
                 requiredMicros,
                 connection -> {
@@ -84,7 +81,7 @@ public class PublicTextReads {
                             ProposalRows.find(connection, id).filter(found -> !found.isDraft());
                     return row.isEmpty()
                             ? Optional.empty()
-                            : Optional.of(text.apply(row.get()).apply(connection));
+                            : Optional.of(text.read(row.get(), connection));
                 });
     }
 

@@ -100,7 +100,7 @@ public class Discussions {
     /** Opens the discussion again. Repeating it changes nothing. */
     @Transactional
     public void open(UUID spaceId, UUID proposalId, UUID moderatorId, String reason) {
-        int opened = primary.call(connection -> Sql.of(OPEN).with(proposalId).update(connection));
+        int opened = primary.call(Sql.of(OPEN).with(proposalId)::update);
         if (opened == 1) {
             log.add(
                     ModerationAction.DISCUSSION_OPENED,

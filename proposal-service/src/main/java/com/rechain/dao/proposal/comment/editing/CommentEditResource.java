@@ -6,16 +6,13 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.comment.CommentResponses;
 import com.rechain.dao.proposal.comment.CommentView;
 import com.rechain.dao.proposal.comment.StoredComment;
 import com.rechain.dao.proposal.comment.editing.CommentEditService.History;
 import com.rechain.dao.proposal.proposal.ProposalRow;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -94,29 +91,26 @@ public class CommentEditResource {
         UUID userId = caller.require().userId();
         IfMatch expected = new IfMatch(ifMatch);
         CommentEditRequest given = request == null ? new CommentEditRequest(null) : request;
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row -> {
                     if (expected.isMissing()) {
                         return ProblemResponses.of(
                                 PlatformProblem.PRECONDITION_REQUIRED.with(
                                         "`If-Match`: missing. Send the revision of the comment in quotes, so that no other change is overwritten."));
                     }
-                    return switch (permissions.admitToOpen(
-                            row.spaceId(), userId, SpaceRole.MEMBER)) {
-                        case PermissionOutcome.Refused(Problem problem) ->
-                                ProblemResponses.of(problem);
-                        case PermissionOutcome.Admitted _ ->
-                                CommentResponses.of(
-                                        comments.edit(
-                                                row.spaceId(),
-                                                id,
-                                                commentId,
-                                                userId,
-                                                expected,
-                                                given));
-                    };
+                    return permissions
+                            .admitToOpen(row.spaceId(), userId, SpaceRole.MEMBER)
+                            .whenAdmitted(_ ->
+                                    CommentResponses.of(
+                                            comments.edit(
+                                                    row.spaceId(),
+                                                    id,
+                                                    commentId,
+                                                    userId,
+                                                    expected,
+                                                    given)));
                 });
     }
 
@@ -137,9 +131,9 @@ public class CommentEditResource {
     @Problems("forbidden: only moderators can read it")
     public Response revisions(@PathParam("id") UUID id, @PathParam("commentId") UUID commentId) {
         Optional<UUID> reader = caller.userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, reader.orElse(null)),
+        return access.whenVisible(
                 id,
+                reader.orElse(null),
                 row ->
                         comments.history(id, commentId)
                                 .map(history -> response(row, history, reader))
@@ -153,7 +147,7 @@ public class CommentEditResource {
                         && reader.filter(comment.authorId()::equals).isPresent();
         if (!comment.isReadable()
                 && !own
-                && reader.filter(user -> moderates(row.spaceId(), user)).isEmpty()) {
+                && reader.filter(user -> permissions.moderates(row.spaceId(), user)).isEmpty()) {
             return ProblemResponses.of(
                     PlatformProblem.FORBIDDEN.with(
                             "Only moderators can read a comment that is hidden or was taken down."));
@@ -161,11 +155,5 @@ public class CommentEditResource {
         return Response.ok(new HistoryView(comment.id(), history.revisions()))
                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
                 .build();
-    }
-
-    private boolean moderates(UUID spaceId, UUID userId) {
-        return permissions.admit(spaceId, userId, SpaceRole.MEMBER)
-                        instanceof PermissionOutcome.Admitted(SpaceRole role)
-                && role.moderates();
     }
 }

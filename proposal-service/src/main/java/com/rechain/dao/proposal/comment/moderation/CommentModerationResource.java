@@ -6,11 +6,9 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.comment.CommentResponses;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
+import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -71,19 +69,14 @@ public class CommentModerationResource {
             @PathParam("commentId") UUID commentId,
             @Nullable ReasonRequest request) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
-                        switch (permissions.admit(row.spaceId(), userId, SpaceRole.MEMBER)) {
-                            case PermissionOutcome.Refused(Problem problem) ->
-                                    ProblemResponses.of(problem);
-                            case PermissionOutcome.Admitted _ ->
-                                    act(
-                                            new Subject(row.spaceId(), id, commentId, userId),
-                                            request,
-                                            reports::add);
-                        });
+                        permissions
+                                .admit(row.spaceId(), userId, SpaceRole.MEMBER)
+                                .whenAdmitted(
+                                        _ -> act(row, commentId, userId, request, reports::add)));
     }
 
     @POST
@@ -132,9 +125,6 @@ public class CommentModerationResource {
         return moderate(id, commentId, request, moderation::dismissReports);
     }
 
-    /** A comment, and the user who acts on it. */
-    private record Subject(UUID spaceId, UUID proposalId, UUID commentId, UUID userId) {}
-
     /** Does something to a comment; returns false if there is no such comment. */
     private interface Action {
         boolean apply(UUID spaceId, UUID proposalId, UUID commentId, UUID userId, String reason);
@@ -143,35 +133,29 @@ public class CommentModerationResource {
     private Response moderate(
             UUID id, UUID commentId, @Nullable ReasonRequest request, Action action) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
                         moderators.whenModerator(
                                 row.spaceId(),
                                 userId,
-                                _ ->
-                                        act(
-                                                new Subject(row.spaceId(), id, commentId, userId),
-                                                request,
-                                                action)));
+                                _ -> act(row, commentId, userId, request, action)));
     }
 
-    private static Response act(Subject subject, @Nullable ReasonRequest request, Action action) {
+    private static Response act(
+            ProposalRow proposal,
+            UUID commentId,
+            UUID userId,
+            @Nullable ReasonRequest request,
+            Action action) {
         ReasonRequest given = request == null ? new ReasonRequest(null) : request;
         Optional<FieldError> error = given.error();
         if (error.isPresent()) {
             return ProblemResponses.of(PlatformProblem.malformed(error.get()));
         }
-        boolean found =
-                action.apply(
-                        subject.spaceId(),
-                        subject.proposalId(),
-                        subject.commentId(),
-                        subject.userId(),
-                        Objects.requireNonNull(given.reason()));
-        return found
-                ? Response.noContent().build()
-                : CommentResponses.noSuchComment(subject.commentId());
+        String reason = Objects.requireNonNull(given.reason());
+        boolean found = action.apply(proposal.spaceId(), proposal.id(), commentId, userId, reason);
+        return found ? Response.noContent().build() : CommentResponses.noSuchComment(commentId);
     }
 }

@@ -13,7 +13,6 @@ import com.rechain.dao.proposal.comment.CommentReads;
 import com.rechain.dao.proposal.comment.discussion.DiscussionView;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.proposal.ProposalRow;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.lifecycle.kind.VoteKinds;
 import io.quarkus.security.Authenticated;
@@ -77,9 +76,9 @@ public class DiscussionResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = DiscussionView.class)))
     public Response discussion(@PathParam("id") UUID id) {
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, caller.userId().orElse(null)),
+        return access.whenVisible(
                 id,
+                caller.userId().orElse(null),
                 _ ->
                         Response.ok(discussions.find(id))
                                 .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
@@ -133,9 +132,9 @@ public class DiscussionResource {
     private Response moderate(UUID id, @Nullable ReasonRequest request, Action action) {
         UUID userId = caller.require().userId();
         ReasonRequest given = request == null ? new ReasonRequest(null) : request;
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
                         moderators.whenModerator(
                                 row.spaceId(),

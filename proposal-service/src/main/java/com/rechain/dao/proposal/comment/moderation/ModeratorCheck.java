@@ -3,9 +3,7 @@ package com.rechain.dao.proposal.comment.moderation;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.proposal.api.RequiredSpace;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Response;
@@ -28,14 +26,13 @@ public class ModeratorCheck {
         if (spaceId == null) {
             return RequiredSpace.missing();
         }
-        return switch (permissions.admit(spaceId, userId, SpaceRole.MEMBER)) {
-            case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
-            case PermissionOutcome.Admitted(SpaceRole role) when role.moderates() ->
-                    action.apply(role);
-            case PermissionOutcome.Admitted _ ->
-                    ProblemResponses.of(
-                            PlatformProblem.FORBIDDEN.with(
-                                    "Only moderators of the space may do this."));
-        };
+        return permissions
+                .admit(spaceId, userId, SpaceRole.MEMBER)
+                .whenAdmitted(role -> role.moderates() ? action.apply(role) : forbidden());
+    }
+
+    private static Response forbidden() {
+        return ProblemResponses.of(
+                PlatformProblem.FORBIDDEN.with("Only moderators of the space may do this."));
     }
 }

@@ -57,10 +57,7 @@ public class AmendmentResource {
             summary = "Proposes a new text for an item",
             description =
                     "For members, from the notice until the item is put to the vote. It becomes the item's last amendment.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"forbidden", "muted", "meeting-state", "text-changed", "item-voted"})
     @Problems({"too-many-amendments", "meeting-full", "space-closed", "idempotency-key-reused"})
     public Response propose(
@@ -89,10 +86,7 @@ public class AmendmentResource {
             summary = "Rewords an amendment",
             description =
                     "For its mover, the chair and the secretary. The chair must admit it anew.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"forbidden", "muted", "meeting-state", "text-changed", "amendment-decided"})
     @Problems({"meeting-full", "space-closed", "precondition-failed"})
     public Response reword(
@@ -111,10 +105,7 @@ public class AmendmentResource {
             operationId = "withdrawAmendment",
             summary = "Withdraws an amendment, and erases its text",
             description = "For its mover, the chair and the secretary.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "amendment-decided"})
     public Response withdraw(@PathParam("id") UUID id, @PathParam("amendmentId") UUID amendmentId) {
         Participant by = calls.admit(id).by();
@@ -129,10 +120,7 @@ public class AmendmentResource {
             summary = "Admits, refuses or adopts an amendment",
             description =
                     "For the chair. After an adoption, the item's other open amendments must be reworded or refused.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "text-changed", "amendment-decided", "vote-undecided"})
     public Response decide(
             @PathParam("id") UUID id,

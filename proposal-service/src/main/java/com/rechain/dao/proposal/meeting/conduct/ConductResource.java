@@ -61,10 +61,7 @@ public class ConductResource {
             summary = "Replaces the officers of a meeting",
             description =
                     "For the chair and admins, from the notice until the minutes are finished. The public log records it. If-Match is optional.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "precondition-failed"})
     public Response appoint(
             @PathParam("id") UUID id,
@@ -88,10 +85,7 @@ public class ConductResource {
             summary = "Adds an item that is not in the notice",
             description =
                     "For the chair and the secretary. It becomes the last item. A postal meeting takes none.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "meeting-full", "default-rules-unfit", "weights-do-not-fit"})
     @Problems({"too-heavy-for-secret", "space-closed", "idempotency-key-reused"})
     public Response add(
@@ -121,10 +115,7 @@ public class ConductResource {
             summary = "Writes notes and declarations for the minutes",
             description =
                     "For the chair and the secretary, until the minutes are finished. All who see the meeting can read them. Send `replaces` or If-Match, so that you overwrite no text that you have not read.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "space-closed", "text-changed", "precondition-failed"})
     public Response write(
             @PathParam("id") UUID id,
@@ -142,10 +133,7 @@ public class ConductResource {
             summary = "Calls a meeting off",
             description =
                     "For the chair and admins, until a vote has decided something. A postal meeting can be called off until its end, which cancels its votes.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "item-voted"})
     public Response cancel(@PathParam("id") UUID id, StopRequest request) {
         Call call = calls.admit(id);

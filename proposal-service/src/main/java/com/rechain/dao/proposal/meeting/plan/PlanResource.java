@@ -91,10 +91,7 @@ public class PlanResource {
             operationId = "replaceMeeting",
             summary = "Replaces the content of a draft meeting",
             description = "For admins. Its items get new ids. If-Match is optional.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "meeting-full", "space-closed", "precondition-failed"})
     public Response replace(
             @PathParam("id") UUID id,
@@ -135,10 +132,7 @@ public class PlanResource {
             summary = "Sends the notice of a meeting",
             description =
                     "For admins. It completes the rules of all items and locks the agenda. A postal meeting publishes all its votes. If-Match is optional.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems("malformed-request: an officer is no longer a member")
     @Problems({"meeting-state", "schedule-passed", "default-rules-unfit", "weights-do-not-fit"})
     @Problems({"too-heavy-for-secret", "space-closed", "space-limit-reached"})

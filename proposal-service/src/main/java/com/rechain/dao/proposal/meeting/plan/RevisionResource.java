@@ -50,10 +50,7 @@ public class RevisionResource {
             summary = "Corrects the notice of a meeting, or postpones it",
             description =
                     "For the chair and admins, until a vote has decided something. All members get a mail, and the public log records it. A postal meeting keeps its times, rules and items. If-Match is optional.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({
         "meeting-state",
         "meeting-full",

@@ -73,14 +73,7 @@ public final class RuleCompletion {
 
     /** The items of a draft with complete rules, in the space's current decimals. */
     List<MeetingItem> forNotice() {
-        return IntStream.range(0, meeting.items().size())
-                .mapToObj(i ->
-                        complete(
-                                meeting.items().get(i),
-                                "items[" + i + "].",
-                                meeting.weightDecimals(),
-                                space.scale().decimals()))
-                .toList();
+        return completeAll(space.scale().decimals());
     }
 
     /**
@@ -88,10 +81,15 @@ public final class RuleCompletion {
      * notice.
      */
     List<MeetingItem> forCorrection() {
-        int decimals = meeting.weightDecimals();
-        return IntStream.range(0, meeting.items().size())
-                .mapToObj(i ->
-                        complete(meeting.items().get(i), "items[" + i + "].", decimals, decimals))
+        return completeAll(meeting.weightDecimals());
+    }
+
+    private List<MeetingItem> completeAll(int toDecimals) {
+        List<MeetingItem> items = meeting.items();
+        int fromDecimals = meeting.weightDecimals();
+        return IntStream.range(0, items.size())
+                .mapToObj(
+                        i -> complete(items.get(i), "items[" + i + "].", fromDecimals, toDecimals))
                 .toList();
     }
 

@@ -92,10 +92,7 @@ public class MeetingReadResource {
             summary = "Lists meetings, the newest first",
             description =
                     "With spaceId, those of a space; members also get its rehearsals, and admins its drafts. With mine=true, those of my spaces that lie ahead or are under way.")
-    @APIResponseSchema(
-            value = MeetingPage.class,
-            responseCode = "200",
-            responseDescription = "One page")
+    @APIResponseSchema(value = MeetingPage.class, responseDescription = "One page")
     @Problems("unauthenticated: sign in to list your own")
     public CompletionStage<Response> list(
             @QueryParam("spaceId") @Nullable UUID spaceId,
@@ -131,10 +128,7 @@ public class MeetingReadResource {
             summary = "Shows a meeting with its agenda",
             description =
                     "Send the version that the meeting's stream has named, to get no older one.")
-    @APIResponseSchema(
-            value = Meeting.class,
-            responseCode = "200",
-            responseDescription = "The meeting")
+    @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @APIResponse(responseCode = "304", description = "The meeting with that ETag is still current")
     public CompletionStage<Response> get(
             @PathParam("id") UUID id,

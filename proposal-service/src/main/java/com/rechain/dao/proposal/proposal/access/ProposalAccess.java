@@ -10,9 +10,11 @@ import com.rechain.dao.proposal.space.DirectoryLookup;
 import com.rechain.dao.proposal.space.SpaceVisibility;
 import com.rechain.dao.proposal.space.directory.SpaceDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,14 @@ public class ProposalAccess {
      */
     public AccessOutcome onPrimary(UUID id, @Nullable UUID viewer) {
         return of(ProposalRows.find(primary, id), viewer);
+    }
+
+    /**
+     * Runs {@code action} if {@code viewer} may see the proposal on the primary; else 404 or 503.
+     */
+    public Response whenVisible(
+            UUID id, @Nullable UUID viewer, Function<ProposalRow, Response> action) {
+        return AccessResponses.whenVisible(onPrimary(id, viewer), id, action);
     }
 
     /** Whether {@code viewer} may see {@code row}. A missing row looks like a hidden one. */

@@ -6,7 +6,6 @@ import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.ProposalProblem;
@@ -111,10 +110,7 @@ public class DraftScales {
     /** Converts a space's drafts to its new decimals. A draft that does not fit keeps its own. */
     void follow(@Observes SpaceDecimals space) {
         List<UUID> outdated =
-                primary.call(c ->
-                        Sql.of(OUTDATED)
-                                .with(space.spaceId(), space.decimals())
-                                .list(c, row -> Columns.id(row, "id")));
+                primary.call(Sql.of(OUTDATED).with(space.spaceId(), space.decimals())::ids);
         for (UUID id : outdated) {
             proposals
                     .lock(id)

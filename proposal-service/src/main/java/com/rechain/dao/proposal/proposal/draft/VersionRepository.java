@@ -37,7 +37,7 @@ public class VersionRepository {
      */
     @Transactional(TxType.MANDATORY)
     public void save(Proposal proposal, UUID editorId, Instant now) {
-        String content = contentOf(proposal);
+        String content = UncheckedJson.text(json, ContentPatch.contentOf(proposal.wording()));
         entities.createNativeQuery(KEEP)
                 .setParameter("proposal", Ids.toBytes(proposal.id()))
                 .setParameter("revision", proposal.revisions().revision())
@@ -47,9 +47,5 @@ public class VersionRepository {
                 .executeUpdate();
         // Scan the whole content, because the descriptions of actions are Markdown too.
         files.add(proposal.id(), proposal.id(), content);
-    }
-
-    private String contentOf(Proposal proposal) {
-        return UncheckedJson.text(json, ContentPatch.contentOf(proposal.wording()));
     }
 }

@@ -4,8 +4,6 @@ import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
 import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
 import com.rechain.dao.proposal.proposal.execution.webhook.WebhookSender;
-import com.rechain.dao.proposal.space.client.ExecutionClient;
-import com.rechain.dao.proposal.space.client.ExecutionReply;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /** Carries out one action of an accepted proposal, such as a webhook. Call outside transactions. */
@@ -23,24 +21,9 @@ public class ActionRunner {
     ActionResult run(LeasedAction leased) {
         return switch (leased.action()) {
             case Action.Webhook webhook -> webhooks.send(leased, webhook);
-            case Action.Role _, Action.Settings _ -> callUserService(leased);
+            case Action.Role _, Action.Settings _ -> users.execute(leased);
             case Action.Manual _ ->
                     throw new IllegalArgumentException("Manual actions are done by people");
-        };
-    }
-
-    private ActionResult callUserService(LeasedAction leased) {
-        ExecutionReply reply =
-                users.execute(
-                        leased.proposal().spaceId(),
-                        leased.executionId(),
-                        leased.proposalId(),
-                        leased.action().toJson(),
-                        leased.weightDecimals());
-        return switch (reply) {
-            case ExecutionReply.Done(String detail) -> new ActionResult.Done(detail);
-            case ExecutionReply.Refused(String detail) -> new ActionResult.Refused(detail);
-            case ExecutionReply.Unknown(String detail) -> new ActionResult.Unsure(detail);
         };
     }
 }

@@ -8,7 +8,6 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions;
 import com.rechain.dao.proposal.proposal.lifecycle.ProposalPermissions.CallerRole;
@@ -68,10 +67,8 @@ public class ExecutionResource {
                             mediaType = MediaType.APPLICATION_JSON,
                             schema = @Schema(implementation = ExecutionView.class)))
     public Response execution(@PathParam("id") UUID id) {
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, caller.userId().orElse(null)),
-                id,
-                row -> Response.ok(executions.view(row)).build());
+        return access.whenVisible(
+                id, caller.userId().orElse(null), row -> Response.ok(executions.view(row)).build());
     }
 
     @POST
@@ -94,10 +91,8 @@ public class ExecutionResource {
     @Problems("execution-under-way: an action is being carried out")
     public Response execute(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
-                id,
-                row -> asAdmin(row, userId, () -> executions.retry(id)));
+        return access.whenVisible(
+                id, userId, row -> asAdmin(row, userId, () -> executions.retry(id)));
     }
 
     @POST
@@ -130,9 +125,9 @@ public class ExecutionResource {
                             .because(List.of(error.get())));
         }
         String note = Objects.requireNonNull(given.note());
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row -> asAdmin(row, userId, () -> executions.markDone(id, position, userId, note)));
     }
 

@@ -99,7 +99,7 @@ public class ExecutionService {
         if (!proposal.lease().isHeldUntil(claim.leasedUntil())) {
             return Optional.empty();
         }
-        Optional<ActionRow> first = firstUnfinishedAction(proposal);
+        Optional<ActionRow> first = actions.firstUnfinished(proposal.id());
         if (first.isEmpty()) {
             finish(proposal, now);
             return Optional.empty();
@@ -157,12 +157,8 @@ public class ExecutionService {
                         cappedAtExpiry(now.plus(backoffAfter(leased.tries())), proposal), now);
                 yield Optional.empty();
             }
-            case ActionResult.Unsure(String detail) -> {
-                recordFailure(proposal, leased, detail, now);
-                yield Optional.empty();
-            }
-            case ActionResult.Refused(String detail) -> {
-                recordFailure(proposal, leased, detail, now);
+            case ActionResult.Unsure _, ActionResult.Refused _ -> {
+                recordFailure(proposal, leased, result.detail(), now);
                 yield Optional.empty();
             }
         };
@@ -170,7 +166,7 @@ public class ExecutionService {
 
     private Optional<Claim> claim(Proposal proposal, Instant now) {
         Timelock lock = timelockOf(proposal);
-        if (!now.isBefore(lock.expiresAt()) && firstUnfinishedAction(proposal).isEmpty()) {
+        if (!now.isBefore(lock.expiresAt()) && actions.firstUnfinished(proposal.id()).isEmpty()) {
             // All actions are done, and the last one began before the deadline.
             finish(proposal, now);
             return Optional.empty();
@@ -199,15 +195,11 @@ public class ExecutionService {
         return predecessor == null || proposals.isFulfilled(predecessor);
     }
 
-    private Optional<ActionRow> firstUnfinishedAction(Proposal proposal) {
-        return actions.of(proposal.id()).stream()
-                .filter(row -> row.status() != ActionStatus.DONE)
-                .findFirst();
-    }
-
     /** Whether the next action needs an admin: to do it, or to retry it. */
     private boolean needsAdmin(Proposal proposal) {
-        return firstUnfinishedAction(proposal).filter(row -> needsAdmin(proposal, row)).isPresent();
+        return actions.firstUnfinished(proposal.id())
+                .filter(row -> needsAdmin(proposal, row))
+                .isPresent();
     }
 
     private static boolean needsAdmin(Proposal proposal, ActionRow row) {

@@ -5,7 +5,6 @@ import com.rechain.dao.proposal.proposal.ProposalRepository;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.action.Action;
 import com.rechain.dao.proposal.proposal.execution.attempt.ActionRepository;
-import com.rechain.dao.proposal.proposal.execution.attempt.ActionStatus;
 import com.rechain.dao.proposal.proposal.state.Timelock;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,36 +40,36 @@ public class ManualExecution {
     /** Retries all actions that are not done, at once. */
     @Transactional
     ExecutionOutcome retry(UUID id) {
-        Instant now = clock.instant();
-        Proposal proposal = proposals.lock(id).orElse(null);
-        if (proposal == null) {
-            return new ExecutionOutcome.Gone(id);
-        }
-        Optional<ExecutionOutcome> refusal = refuse(proposal, now);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        actions.retry(id);
-        return continueNow(proposal, now);
+        return whenOpen(
+                id,
+                (proposal, now) -> {
+                    actions.retry(id);
+                    return continueNow(proposal, now);
+                });
     }
 
     /** Marks the manual action at {@code position} as done. */
     @Transactional
     ExecutionOutcome markDone(UUID id, int position, UUID by, String note) {
+        return whenOpen(
+                id,
+                (proposal, now) -> {
+                    if (!isNextManualAction(proposal, position)) {
+                        return new ExecutionOutcome.NotItsTurn(position);
+                    }
+                    actions.markDone(id, position, by, note, now);
+                    return continueNow(proposal, now);
+                });
+    }
+
+    /** Locks the proposal, and applies {@code step} if its actions may run now. */
+    private ExecutionOutcome whenOpen(
+            UUID id, BiFunction<Proposal, Instant, ExecutionOutcome> step) {
         Instant now = clock.instant();
-        Proposal proposal = proposals.lock(id).orElse(null);
-        if (proposal == null) {
-            return new ExecutionOutcome.Gone(id);
-        }
-        Optional<ExecutionOutcome> refusal = refuse(proposal, now);
-        if (refusal.isPresent()) {
-            return refusal.get();
-        }
-        if (!isNextManualAction(proposal, position)) {
-            return new ExecutionOutcome.NotItsTurn(position);
-        }
-        actions.markDone(id, position, by, note, now);
-        return continueNow(proposal, now);
+        return proposals
+                .lock(id)
+                .map(proposal -> refuse(proposal, now).orElseGet(() -> step.apply(proposal, now)))
+                .orElseGet(() -> new ExecutionOutcome.Gone(id));
     }
 
     private Optional<ExecutionOutcome> refuse(Proposal proposal, Instant now) {
@@ -99,9 +99,7 @@ public class ManualExecution {
         return position >= 1
                 && position <= plan.size()
                 && plan.get(position - 1) instanceof Action.Manual
-                && actions.of(proposal.id()).stream()
-                        .filter(row -> row.status() != ActionStatus.DONE)
-                        .findFirst()
+                && actions.firstUnfinished(proposal.id())
                         .filter(row -> row.position() == position)
                         .isPresent();
     }

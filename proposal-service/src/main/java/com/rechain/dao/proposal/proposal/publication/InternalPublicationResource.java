@@ -10,6 +10,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
@@ -28,13 +29,8 @@ public class InternalPublicationResource {
     @GET
     @Operation(hidden = true)
     public Response publication(@PathParam("id") UUID id) {
-        return publications
-                .find(id)
-                .map(publication -> Response.ok(publication).build())
-                .orElseGet(() ->
-                        ProblemResponses.of(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "There is no published, undecided proposal with this id.")));
+        return okOrNotFound(
+                publications.find(id), "There is no published, undecided proposal with this id.");
     }
 
     /** Returns the published wording, for the archive of a vote. */
@@ -42,12 +38,12 @@ public class InternalPublicationResource {
     @Path("/wording")
     @Operation(hidden = true)
     public Response wording(@PathParam("id") UUID id) {
-        return publications
-                .wording(id)
-                .map(wording -> Response.ok(wording).build())
-                .orElseGet(() ->
-                        ProblemResponses.of(
-                                PlatformProblem.NOT_FOUND.with(
-                                        "There is no published proposal with this id.")));
+        return okOrNotFound(
+                publications.wording(id), "There is no published proposal with this id.");
+    }
+
+    private static Response okOrNotFound(Optional<?> found, String detail) {
+        return found.map(body -> Response.ok(body).build())
+                .orElseGet(() -> ProblemResponses.of(PlatformProblem.NOT_FOUND.with(detail)));
     }
 }

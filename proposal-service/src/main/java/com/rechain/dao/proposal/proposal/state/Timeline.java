@@ -21,16 +21,6 @@ public record Timeline(
         }
     }
 
-    /** The timeline of a proposal without a timelock. */
-    public Timeline(
-            ProposalStatus status,
-            @Nullable ProposalOutcome outcome,
-            @Nullable Instant startsAt,
-            Instant endsAt,
-            @Nullable Instant electorateReadyAt) {
-        this(status, outcome, startsAt, endsAt, electorateReadyAt, null);
-    }
-
     /**
      * When the vote opens: at the start, or when the electorate is ready if that is later. Null
      * while this is unknown.

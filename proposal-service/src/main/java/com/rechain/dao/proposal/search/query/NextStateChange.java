@@ -6,6 +6,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -43,12 +44,9 @@ public final class NextStateChange {
      * The first such instant after {@code now}; {@link PreparedResponse#FOREVER} if there is none.
      */
     public static Instant after(Connection connection, Instant now) throws SQLException {
-        Sql next = Sql.of(NEXT);
-        for (int i = 0; i < PARTS; i++) {
-            next.with(now);
-        }
-        return next.first(
-                        connection, row -> Optional.ofNullable(Columns.instantOrNull(row, "next")))
+        return Sql.of(NEXT)
+                .with(Collections.nCopies(PARTS, now).toArray())
+                .first(connection, row -> Optional.ofNullable(Columns.instantOrNull(row, "next")))
                 .flatMap(Function.identity())
                 .orElse(PreparedResponse.FOREVER);
     }

@@ -42,34 +42,21 @@ public class SpaceReferenceRepository {
 
     /** Stores {@code space} if it is new. A stored one is not changed. */
     public void add(SpaceReference space) {
-        update(
+        primary.call(connection ->
                 Sql.of(ADD)
-                        .with(
-                                space.id(),
-                                space.slug(),
-                                space.name(),
-                                space.visibility(),
-                                space.version(),
-                                space.closedReason()));
+                        .with(space.id(), space.slug(), space.name(), space.visibility())
+                        .with(space.version(), space.closedReason())
+                        .update(connection));
     }
 
     /** Stores {@code space}, unless the stored version is the same or newer. */
     public void change(SpaceReference space) {
         add(space);
-        update(
+        primary.call(connection ->
                 Sql.of(CHANGE)
-                        .with(
-                                space.slug(),
-                                space.name(),
-                                space.visibility(),
-                                space.version(),
-                                space.closedReason(),
-                                space.id(),
-                                space.version()));
-    }
-
-    private void update(Sql statement) {
-        primary.call(statement::update);
+                        .with(space.slug(), space.name(), space.visibility(), space.version())
+                        .with(space.closedReason(), space.id(), space.version())
+                        .update(connection));
     }
 
     private static SpaceReference read(ResultSet row) throws SQLException {

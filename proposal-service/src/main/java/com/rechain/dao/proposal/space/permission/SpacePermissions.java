@@ -61,6 +61,12 @@ public class SpacePermissions {
                 : admission;
     }
 
+    public boolean moderates(UUID spaceId, UUID userId) {
+        return admit(spaceId, userId, SpaceRole.MEMBER)
+                        instanceof PermissionOutcome.Admitted(SpaceRole role)
+                && role.moderates();
+    }
+
     /** The problem if operators of the platform have closed the space. */
     public Optional<Problem> refusalIfClosed(UUID spaceId) {
         return spaces.find(spaceId) instanceof DirectoryLookup.Known(SpaceReference space)

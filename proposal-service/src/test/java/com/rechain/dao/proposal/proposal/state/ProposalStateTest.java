@@ -56,7 +56,7 @@ class ProposalStateTest {
 
     @Test
     void withoutAnElectorateItIsNeverActive() {
-        Timeline row = new Timeline(ProposalStatus.PUBLISHED, null, START, END, null);
+        Timeline row = new Timeline(ProposalStatus.PUBLISHED, null, START, END, null, null);
 
         assertThat(ProposalState.at(row, START)).isEqualTo(PENDING);
         assertThat(ProposalState.at(row, before(END))).isEqualTo(PENDING);
@@ -66,13 +66,19 @@ class ProposalStateTest {
 
     @Test
     void decidedStatesDoNotDependOnTime() {
-        Timeline draft = new Timeline(ProposalStatus.DRAFT, null, null, END, null);
-        Timeline canceled = new Timeline(ProposalStatus.CANCELED, null, START, END, START);
+        Timeline draft = new Timeline(ProposalStatus.DRAFT, null, null, END, null, null);
+        Timeline canceled = new Timeline(ProposalStatus.CANCELED, null, START, END, START, null);
         Timeline concluded =
                 new Timeline(
-                        ProposalStatus.CONCLUDED, ProposalOutcome.SUCCEEDED, START, END, START);
+                        ProposalStatus.CONCLUDED,
+                        ProposalOutcome.SUCCEEDED,
+                        START,
+                        END,
+                        START,
+                        null);
         Timeline held =
-                new Timeline(ProposalStatus.PUBLISHED, ProposalOutcome.HELD, START, END, START);
+                new Timeline(
+                        ProposalStatus.PUBLISHED, ProposalOutcome.HELD, START, END, START, null);
 
         for (Instant now : new Instant[] {Instant.EPOCH, START, END, after(END)}) {
             assertThat(ProposalState.at(draft, now)).isEqualTo(DRAFT);
@@ -169,9 +175,15 @@ class ProposalStateTest {
     void aConcludedProposalNeedsAFinalOutcome() {
         assertThatThrownBy(() ->
                         new Timeline(
-                                ProposalStatus.CONCLUDED, ProposalOutcome.HELD, START, END, START))
+                                ProposalStatus.CONCLUDED,
+                                ProposalOutcome.HELD,
+                                START,
+                                END,
+                                START,
+                                null))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> new Timeline(ProposalStatus.CONCLUDED, null, START, END, START))
+        assertThatThrownBy(
+                        () -> new Timeline(ProposalStatus.CONCLUDED, null, START, END, START, null))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -186,7 +198,7 @@ class ProposalStateTest {
     }
 
     private static Timeline published(Instant readyAt) {
-        return new Timeline(ProposalStatus.PUBLISHED, null, START, END, readyAt);
+        return new Timeline(ProposalStatus.PUBLISHED, null, START, END, readyAt, null);
     }
 
     private static Instant before(Instant instant) {

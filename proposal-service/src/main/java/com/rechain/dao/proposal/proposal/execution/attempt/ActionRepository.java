@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +81,10 @@ public class ActionRepository {
     /** The actions of the proposal, in their order. */
     public List<ActionRow> of(UUID proposalId) {
         return query(FIND, ActionRepository::action, proposalId);
+    }
+
+    public Optional<ActionRow> firstUnfinished(UUID proposalId) {
+        return of(proposalId).stream().filter(row -> row.status() != ActionStatus.DONE).findFirst();
     }
 
     /** All attempts of the proposal's actions, in their order. */
@@ -156,6 +161,6 @@ public class ActionRepository {
     }
 
     private void update(String sql, @Nullable Object... parameters) {
-        primary.call(connection -> Sql.of(sql).with(parameters).update(connection));
+        primary.call(Sql.of(sql).with(parameters)::update);
     }
 }

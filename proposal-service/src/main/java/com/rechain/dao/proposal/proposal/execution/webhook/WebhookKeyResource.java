@@ -6,9 +6,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.proposal.proposal.api.RequiredSpace;
-import com.rechain.dao.proposal.space.permission.PermissionOutcome;
 import com.rechain.dao.proposal.space.permission.SpacePermissions;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -63,16 +61,15 @@ public class WebhookKeyResource {
         if (spaceId == null) {
             return RequiredSpace.missing();
         }
-        return switch (permissions.admit(spaceId, caller.require().userId(), SpaceRole.ADMIN)) {
-            case PermissionOutcome.Refused(Problem problem) -> ProblemResponses.of(problem);
-            case PermissionOutcome.Admitted _ ->
-                    keys.of(spaceId)
-                            .map(key -> uncachedResponse(new WebhookKeyView(spaceId, key)))
-                            .orElseGet(() ->
-                                    ProblemResponses.of(
-                                            PlatformProblem.NOT_FOUND.with(
-                                                    "Webhooks are turned off on this platform.")));
-        };
+        return permissions
+                .admit(spaceId, caller.require().userId(), SpaceRole.ADMIN)
+                .whenAdmitted(_ ->
+                        keys.of(spaceId)
+                                .map(key -> uncachedResponse(new WebhookKeyView(spaceId, key)))
+                                .orElseGet(() ->
+                                        ProblemResponses.of(
+                                                PlatformProblem.NOT_FOUND.with(
+                                                        "Webhooks are turned off on this platform."))));
     }
 
     private static Response uncachedResponse(WebhookKeyView key) {

@@ -6,7 +6,6 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import com.rechain.dao.proposal.proposal.api.ProposalView;
@@ -88,9 +87,9 @@ public class PublishResource {
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
                         switch (permissions.checkPublishing(row, userId)) {
                             case PublishPermission.Refused(Problem problem) ->

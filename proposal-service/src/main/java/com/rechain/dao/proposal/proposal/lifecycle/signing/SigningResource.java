@@ -5,7 +5,6 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.proposal.ProposalRow;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.api.ProposalView;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleResponses;
@@ -72,10 +71,8 @@ public class SigningResource {
                                             type = SchemaType.ARRAY,
                                             implementation = SignatureView.class)))
     public Response signatures(@PathParam("id") UUID id) {
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, caller.userId().orElse(null)),
-                id,
-                _ -> Response.ok(reads.of(id)).build());
+        return access.whenVisible(
+                id, caller.userId().orElse(null), _ -> Response.ok(reads.of(id)).build());
     }
 
     @POST
@@ -98,9 +95,9 @@ public class SigningResource {
     @Problems("space-closed")
     public Response sign(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row ->
                         spaces.refusalIfClosed(row.spaceId())
                                 .map(ProblemResponses::of)
@@ -122,10 +119,8 @@ public class SigningResource {
     @Problems("state-conflict")
     public Response unsign(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
-                id,
-                _ -> LifecycleResponses.of(signing.unsign(id, userId)));
+        return access.whenVisible(
+                id, userId, _ -> LifecycleResponses.of(signing.unsign(id, userId)));
     }
 
     private Response sign(ProposalRow row, UUID userId) {

@@ -9,7 +9,6 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.proposal.ProposalProblem;
-import com.rechain.dao.proposal.proposal.access.AccessResponses;
 import com.rechain.dao.proposal.proposal.access.ProposalAccess;
 import com.rechain.dao.proposal.proposal.api.ProposalView;
 import com.rechain.dao.proposal.proposal.lifecycle.LifecycleOutcome;
@@ -84,8 +83,7 @@ public class StopResource {
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @Nullable StopRequest request) {
-        UUID userId = caller.require().userId();
-        return stop(id, userId, request, key, "POST cancel", stops::cancel);
+        return stop(id, request, key, "POST cancel", stops::cancel);
     }
 
     @POST
@@ -108,8 +106,7 @@ public class StopResource {
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @Nullable StopRequest request) {
-        UUID userId = caller.require().userId();
-        return stop(id, userId, request, key, "POST veto", stops::veto);
+        return stop(id, request, key, "POST veto", stops::veto);
     }
 
     /** Cancels or vetoes a proposal. */
@@ -119,15 +116,15 @@ public class StopResource {
 
     private Response stop(
             UUID id,
-            UUID userId,
             @Nullable StopRequest request,
             @Nullable String key,
             String operation,
             Stop stop) {
+        UUID userId = caller.require().userId();
         StopRequest given = request == null ? new StopRequest(null) : request;
-        return AccessResponses.whenVisible(
-                access.onPrimary(id, userId),
+        return access.whenVisible(
                 id,
+                userId,
                 row -> {
                     Optional<FieldError> error = given.error();
                     if (error.isPresent()) {

@@ -1,12 +1,13 @@
-package com.rechain.dao.proposal.space.client;
+package com.rechain.dao.proposal.proposal.execution;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.domain.userservice.SpacesApi;
+import com.rechain.dao.proposal.proposal.execution.attempt.ActionResult;
+import com.rechain.dao.proposal.proposal.execution.attempt.LeasedAction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
 /**
@@ -24,28 +25,23 @@ public class ExecutionClient {
         this.users = users;
     }
 
-    /**
-     * Carries out {@code action} of the proposal {@code proposalId}. user-service carries out the
-     * same {@code executionId} only once.
-     */
-    public ExecutionReply execute(
-            UUID spaceId, UUID executionId, UUID proposalId, JsonNode action, int weightDecimals) {
+    /** Carries out a role or settings action. user-service applies each execution id only once. */
+    ActionResult execute(LeasedAction leased) {
+        UUID spaceId = leased.proposal().spaceId();
         SpacesApi.ExecutionOrder order =
-                new SpacesApi.ExecutionOrder(proposalId, action, weightDecimals);
-        return send(() -> users.execute(spaceId, executionId, order).result());
-    }
-
-    private static ExecutionReply send(Supplier<String> call) {
+                new SpacesApi.ExecutionOrder(
+                        leased.proposalId(), leased.action().toJson(), leased.weightDecimals());
         try {
-            return new ExecutionReply.Done(call.get());
+            return new ActionResult.Done(
+                    users.execute(spaceId, leased.executionId(), order).result());
         } catch (WebApplicationException e) {
             int status = e.getResponse().getStatus();
             String detail = "user-service responded with " + status + reason(e);
             return status >= CLIENT_ERRORS && status < SERVER_ERRORS
-                    ? new ExecutionReply.Refused(detail)
-                    : new ExecutionReply.Unknown(detail);
+                    ? new ActionResult.Refused(detail)
+                    : new ActionResult.Unsure(detail);
         } catch (ProcessingException e) {
-            return new ExecutionReply.Unknown("user-service did not respond");
+            return new ActionResult.Unsure("user-service did not respond");
         }
     }
 
