@@ -9,9 +9,7 @@ public interface Subscriber {
     /** Called with true once subscribed, and with false while messages may be missed. */
     default void setConnected(boolean connected) {}
 
-    /** Called about once a second. */
     default void everySecond() {}
 
-    /** Called when the gateway stops. */
     default void stop() {}
 }

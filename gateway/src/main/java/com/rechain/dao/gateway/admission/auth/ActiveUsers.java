@@ -13,9 +13,6 @@ final class ActiveUsers {
     private final Cache<UUID, Instant> tokenExpiryByUser;
     private final Clock clock;
 
-    /**
-     * @param max the maximum number of users to count
-     */
     ActiveUsers(int max, Clock clock) {
         this.clock = clock;
         this.tokenExpiryByUser =
@@ -27,7 +24,6 @@ final class ActiveUsers {
                         .build();
     }
 
-    /** Records that {@code user} sent an access token that is valid until {@code end}. */
     void recordSeen(UUID user, Instant end) {
         // Most requests repeat a known token, and a read is cheaper than a write.
         if (!end.equals(tokenExpiryByUser.getIfPresent(user))) {

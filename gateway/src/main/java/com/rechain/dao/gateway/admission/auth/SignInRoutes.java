@@ -2,13 +2,13 @@ package com.rechain.dao.gateway.admission.auth;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.rechain.dao.gateway.PackedFiles;
 import com.rechain.dao.gateway.request.route.Route;
 import com.rechain.dao.gateway.request.route.RouteTable;
 import com.rechain.dao.gateway.request.route.Service;
 import com.rechain.dao.gateway.request.route.Traffic;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** The operations that need an access token, as declared in the services' OpenAPI contracts. */
 final class SignInRoutes {
@@ -58,21 +57,15 @@ final class SignInRoutes {
      */
     private static Map<String, Set<HttpMethod>> methods(JsonNode paths) {
         Map<String, Set<HttpMethod>> found = new TreeMap<>();
-        paths.properties()
-                .forEach(path -> {
-                    String template = path.getKey().replaceAll(PARAMETER, "*");
-                    Set<HttpMethod> methods = found.computeIfAbsent(template, _ -> new HashSet<>());
-                    path.getValue()
-                            .properties()
-                            .forEach(operation -> {
-                                if (METHODS.contains(operation.getKey())
-                                        && !operation.getValue().path("security").isEmpty()) {
-                                    methods.add(
-                                            HttpMethod.valueOf(
-                                                    operation.getKey().toUpperCase(Locale.ROOT)));
-                                }
-                            });
-                });
+        for (Map.Entry<String, JsonNode> path : paths.properties()) {
+            String template = path.getKey().replaceAll(PARAMETER, "*");
+            Set<HttpMethod> methods = found.computeIfAbsent(template, _ -> new HashSet<>());
+            for (String method : METHODS) {
+                if (!path.getValue().path(method).path("security").isEmpty()) {
+                    methods.add(HttpMethod.valueOf(method.toUpperCase(Locale.ROOT)));
+                }
+            }
+        }
         return found;
     }
 
@@ -82,21 +75,17 @@ final class SignInRoutes {
         private static SignInRoutes read() {
             Map<Service, JsonNode> contracts = new TreeMap<>();
             for (Service service : Service.values()) {
-                JsonNode contract = contract("contracts/openapi/" + service.label() + ".yaml");
-                if (contract != null) {
-                    contracts.put(service, contract);
+                String file = "contracts/openapi/" + service.label() + ".yaml";
+                try {
+                    byte[] contract = PackedFiles.find(file);
+                    if (contract != null) {
+                        contracts.put(service, new YAMLMapper().readTree(contract));
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException("Failed to read the packed contract " + file, e);
                 }
             }
             return of(contracts);
-        }
-
-        private static @Nullable JsonNode contract(String resource) {
-            ClassLoader loader = Thread.currentThread().getContextClassLoader();
-            try (InputStream content = loader.getResourceAsStream(resource)) {
-                return content == null ? null : new YAMLMapper().readTree(content);
-            } catch (IOException e) {
-                throw new UncheckedIOException("Failed to read the packed contract " + resource, e);
-            }
         }
     }
 }

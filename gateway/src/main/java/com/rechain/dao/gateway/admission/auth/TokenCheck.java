@@ -44,7 +44,7 @@ public final class TokenCheck {
     private final SignInRoutes signInRoutes = SignInRoutes.ofContracts();
 
     /**
-     * @param ended whether the session with this id has ended
+     * @param ended tests whether the session with an id has ended
      */
     public TokenCheck(
             VerificationKeys keys, Predicate<UUID> ended, AuthConfig config, Clock clock) {
@@ -52,7 +52,6 @@ public final class TokenCheck {
         this.activeUsers = new ActiveUsers(config.countedPeople(), clock);
     }
 
-    /** Checks the credentials of {@code request}. */
     public AuthVerdict verdict(HttpServerRequest request) {
         if (!request.headers().contains(HttpHeaders.AUTHORIZATION)) {
             return ANONYMOUS;

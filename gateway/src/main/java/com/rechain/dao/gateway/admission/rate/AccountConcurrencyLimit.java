@@ -46,7 +46,6 @@ final class AccountConcurrencyLimit {
         return MAX_WAITING * factor;
     }
 
-    /** Whether the account's queue is full. */
     boolean isFull(UUID account) {
         Line line = lines.get(account);
         return line != null && line.length >= maxWaiting();

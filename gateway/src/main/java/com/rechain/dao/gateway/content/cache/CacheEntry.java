@@ -1,10 +1,7 @@
 package com.rechain.dao.gateway.content.cache;
 
-import java.util.concurrent.TimeUnit;
-
 /** What the cache stores for a {@link CacheKey}. */
 sealed interface CacheEntry permits CachedResponse, CacheEntry.NotCacheable {
-    /** How long the cache keeps this entry. */
     long lifeNanos();
 
     /** The entry's approximate size in bytes. */
@@ -16,10 +13,6 @@ sealed interface CacheEntry permits CachedResponse, CacheEntry.NotCacheable {
      */
     record NotCacheable(long lifeNanos) implements CacheEntry {
         private static final int OVERHEAD = 160;
-
-        static NotCacheable forMillis(long millis) {
-            return new NotCacheable(TimeUnit.MILLISECONDS.toNanos(millis));
-        }
 
         @Override
         public int weight(CacheKey key) {

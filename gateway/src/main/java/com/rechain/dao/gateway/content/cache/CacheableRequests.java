@@ -32,7 +32,7 @@ final class CacheableRequests {
 
     private CacheableRequests() {}
 
-    /** Whether the response to {@code call} on {@code route} may be shared with other callers. */
+    /** Whether the response may be shared with other callers. */
     static boolean test(Call call, Route route) {
         if (call.hasBody() || !route.shared()) {
             return false;

@@ -101,7 +101,6 @@ public final class MicroCache implements PurgeTarget {
         purges.setReceived(received);
     }
 
-    /** The state and the statistics of the cache in this process. */
     public CacheStatistics statistics() {
         entries.cleanUp();
         return new CacheStatistics(
@@ -141,7 +140,7 @@ public final class MicroCache implements PurgeTarget {
 
     /** For a while, requests for {@code key} go straight to the service. */
     void rememberNotCacheable(CacheKey key) {
-        entries.put(key, CacheEntry.NotCacheable.forMillis(config.passFor().toMillis()));
+        entries.put(key, new CacheEntry.NotCacheable(config.passFor().toNanos()));
     }
 
     void removeFetch(CacheKey key, CacheFetch fetch) {

@@ -4,6 +4,7 @@ import com.rechain.dao.gateway.content.cache.purge.PurgeHistory;
 import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
 import com.rechain.dao.gateway.request.http.ResponseHeaders;
+import com.rechain.dao.gateway.request.http.header.DroppedHeaders;
 import com.rechain.dao.gateway.request.http.header.EntityTags;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -30,7 +31,7 @@ final class PreparedResponses {
     /** Builds the stored form of a service's response, with the headers that callers get. */
     static CachedResponse.Content prepare(int status, MultiMap headers, Buffer body) {
         MultiMap passed = MultiMap.caseInsensitiveMultiMap();
-        ResponseHeaders.copy(headers, passed);
+        DroppedHeaders.copyResponse(headers, passed);
         ResponseHeaders.addFixed(passed);
         passed.remove(HttpHeaders.AGE);
         if (status == 200 && !passed.contains(HttpHeaders.ETAG)) {

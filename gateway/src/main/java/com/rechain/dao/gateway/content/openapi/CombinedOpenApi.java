@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.rechain.dao.gateway.GatewayProblem;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,8 +22,7 @@ public final class CombinedOpenApi {
     private static final String ACCESS_TOKEN = "accessToken";
     private static final String ERROR_CODES = "/properties/code/x-extensible-enum";
 
-    private final JsonNodeFactory json = JsonNodeFactory.instance;
-    private final ObjectNode combined = json.objectNode();
+    private final ObjectNode combined = JsonNodeFactory.instance.objectNode();
     private final Set<String> tags = new LinkedHashSet<>();
 
     /**
@@ -61,7 +59,6 @@ public final class CombinedOpenApi {
         addTags(renamed.path("tags"));
     }
 
-    /** The combined OpenAPI document. */
     public ObjectNode document() {
         ObjectNode document = combined.deepCopy();
         for (Map.Entry<String, JsonNode> schema : document.at("/components/schemas").properties()) {
@@ -89,16 +86,14 @@ public final class CombinedOpenApi {
                 continue;
             }
             // Two services can serve different methods of one path.
-            ObjectNode item = all.withObjectProperty(path.getKey());
-            path.getValue().properties().forEach(each -> item.set(each.getKey(), each.getValue()));
+            path.getValue().forEachEntry(all.withObjectProperty(path.getKey())::set);
         }
     }
 
     private void addComponents(JsonNode components) {
         ObjectNode all = combined.withObjectProperty("components");
         for (Map.Entry<String, JsonNode> kind : components.properties()) {
-            ObjectNode ofKind = all.withObjectProperty(kind.getKey());
-            kind.getValue().properties().forEach(c -> ofKind.set(c.getKey(), c.getValue()));
+            kind.getValue().forEachEntry(all.withObjectProperty(kind.getKey())::set);
         }
     }
 
@@ -148,7 +143,7 @@ public final class CombinedOpenApi {
     private void updateReferences(JsonNode node, String oldReference, String newReference) {
         if (node instanceof ObjectNode object
                 && oldReference.equals(object.path(REFERENCE).asText())) {
-            object.set(REFERENCE, TextNode.valueOf(newReference));
+            object.put(REFERENCE, newReference);
         }
         node.forEach(child -> updateReferences(child, oldReference, newReference));
     }

@@ -3,17 +3,16 @@ package com.rechain.dao.gateway.content.openapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.rechain.dao.gateway.PackedFiles;
 import com.rechain.dao.gateway.request.http.LocalPage;
 import com.rechain.dao.gateway.request.route.Service;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The start page, and the API description of all services as JSON, as YAML and as a page. All are
@@ -24,16 +23,17 @@ public final class DocumentPages {
     private static final String SWAGGER_VERSION =
             "META-INF/maven/org.webjars/swagger-ui/pom.properties";
     private static final String HTML = "text/html; charset=utf-8";
+    private static final String CSS = "text/css; charset=utf-8";
+    private static final String SCRIPT = "text/javascript; charset=utf-8";
     private static final String TITLE = "REChain DAO";
     private static final String GATEWAY = "gateway";
 
     private DocumentPages() {}
 
-    /** The pages by their paths. */
     public static Map<String, LocalPage> all() {
         Map<String, LocalPage> pages = new LinkedHashMap<>();
         try {
-            pages.put("/", StaticPage.document(HTML, required("docs/home.html")));
+            pages.put("/", packedPage(HTML, "docs/home.html"));
             JsonNode description = description();
             pages.put("/openapi.json", StaticPage.data("application/json", json(description)));
             pages.put("/openapi.yaml", StaticPage.data("application/yaml", yaml(description)));
@@ -46,36 +46,30 @@ public final class DocumentPages {
     }
 
     private static void addSwagger(Map<String, LocalPage> pages) throws IOException {
-        byte[] index = required("docs/index.html");
-        pages.put("/docs", StaticPage.document(HTML, index));
-        pages.put(
-                "/docs/start.js",
-                StaticPage.document("text/javascript; charset=utf-8", required("docs/start.js")));
+        pages.put("/docs", packedPage(HTML, "docs/index.html"));
+        pages.put("/docs/start.js", packedPage(SCRIPT, "docs/start.js"));
         String folder = SWAGGER + swaggerVersion() + "/";
+        pages.put("/docs/swagger-ui.css", packedPage(CSS, folder + "swagger-ui.css"));
         pages.put(
-                "/docs/swagger-ui.css",
-                StaticPage.document(
-                        "text/css; charset=utf-8", required(folder + "swagger-ui.css")));
-        pages.put(
-                "/docs/swagger-ui-bundle.js",
-                StaticPage.document(
-                        "text/javascript; charset=utf-8",
-                        required(folder + "swagger-ui-bundle.js")));
+                "/docs/swagger-ui-bundle.js", packedPage(SCRIPT, folder + "swagger-ui-bundle.js"));
+    }
+
+    private static LocalPage packedPage(String type, String file) throws IOException {
+        return StaticPage.document(type, PackedFiles.read(file));
     }
 
     private static JsonNode description() throws IOException {
-        String introduction =
-                Markdown.unwrapped(new String(required("docs/api.md"), StandardCharsets.UTF_8));
-        String version = new String(required("dao-version.txt"), StandardCharsets.UTF_8).strip();
+        String introduction = Markdown.unwrapped(PackedFiles.text("docs/api.md"));
+        String version = PackedFiles.text("dao-version.txt").strip();
         CombinedOpenApi combined = new CombinedOpenApi(TITLE, version, introduction);
         YAMLMapper yaml = new YAMLMapper();
         for (Service service : Service.values()) {
-            byte[] contract = find(contract(service.label()));
+            byte[] contract = PackedFiles.find(contract(service.label()));
             if (contract != null) {
                 combined.add(service.label(), yaml.readTree(contract));
             }
         }
-        combined.add(GATEWAY, yaml.readTree(required(contract(GATEWAY))));
+        combined.add(GATEWAY, yaml.readTree(PackedFiles.read(contract(GATEWAY))));
         return combined.document();
     }
 
@@ -93,22 +87,7 @@ public final class DocumentPages {
 
     private static String swaggerVersion() throws IOException {
         Properties properties = new Properties();
-        properties.load(new ByteArrayInputStream(required(SWAGGER_VERSION)));
+        properties.load(new ByteArrayInputStream(PackedFiles.read(SWAGGER_VERSION)));
         return properties.getProperty("version");
-    }
-
-    private static byte[] required(String resource) throws IOException {
-        byte[] content = find(resource);
-        if (content == null) {
-            throw new IOException("Missing from this build: " + resource);
-        }
-        return content;
-    }
-
-    private static byte @Nullable [] find(String resource) throws IOException {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (InputStream content = loader.getResourceAsStream(resource)) {
-            return content == null ? null : content.readAllBytes();
-        }
     }
 }

@@ -55,23 +55,16 @@ final class Names {
     }
 
     private static void cacheEachUser(PageRequest page, Part list, PartMemory.Source source) {
-        PartMark cacheRules = source.mark();
-        profilesById(list)
-                .forEach((id, json) -> {
-                    List<String> tags =
-                            cacheRules.tags().stream().filter(t -> t.endsWith(id)).toList();
-                    page.keep(
-                            PartKind.PEOPLE.uri(id),
-                            new Part(json, List.of(), List.of()),
-                            new PartMemory.Source(
-                                    source.service(),
-                                    source.askedAt(),
-                                    new PartMark(
-                                            cacheRules.readers(),
-                                            cacheRules.millis(),
-                                            false,
-                                            tags)));
-                });
+        PartMark ofList = source.mark();
+        for (Map.Entry<String, byte[]> profile : profilesById(list).entrySet()) {
+            String id = profile.getKey();
+            List<String> tags = ofList.tags().stream().filter(tag -> tag.endsWith(id)).toList();
+            PartMark ofUser = new PartMark(ofList.readers(), ofList.millis(), false, tags);
+            page.keep(
+                    PartKind.PEOPLE.uri(id),
+                    new Part(profile.getValue(), List.of(), List.of()),
+                    new PartMemory.Source(source.service(), source.askedAt(), ofUser));
+        }
     }
 
     private static Map<String, byte[]> profilesById(Part list) {

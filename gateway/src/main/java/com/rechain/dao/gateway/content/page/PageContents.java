@@ -18,7 +18,7 @@ final class PageContents {
         return Future.all(page.main(PartKind.VOTES, ""), page.addOptional(PartKind.MEETINGS, ""));
     }
 
-    static Future<?> space(PageRequest page, String idOrSlug) {
+    static Future<?> loadSpacePage(PageRequest page, String idOrSlug) {
         return page.main(PartKind.OVERVIEW, idOrSlug)
                 .compose(overview ->
                         Future.all(
@@ -36,7 +36,7 @@ final class PageContents {
                                 .orElseGet(Future::succeededFuture));
     }
 
-    static Future<?> proposal(PageRequest page, String id) {
+    static Future<?> loadProposalPage(PageRequest page, String id) {
         String space = page.knownSpace(PartKind.PROPOSAL, id);
         if (space != null) {
             return page.addOptional(PartKind.OVERVIEW, space)

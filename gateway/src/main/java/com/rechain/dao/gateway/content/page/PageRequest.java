@@ -98,17 +98,16 @@ final class PageRequest {
         Route route = neededForCaching ? usual.with(Priority.VOTE) : usual;
         long askedAt = pages.memory().now();
         pages.countFetched();
-        return new PartFetch(call, kind, address, isRequired)
-                .start(forwarder, route)
-                .map(fetched -> {
-                    PartMark mark = fetched.map(Fetched::mark).orElse(null);
-                    if (mark != null && usesCache) {
-                        keep.accept(
-                                fetched.orElseThrow().part(),
-                                new PartMemory.Source(route.service(), askedAt, mark));
-                    }
-                    return fetched.map(Fetched::part);
-                });
+        Future<Optional<Fetched>> response =
+                new PartFetch(call, kind, address, isRequired).start(forwarder, route);
+        return response.map(fetched -> {
+            PartMark mark = fetched.map(Fetched::mark).orElse(null);
+            if (mark != null && usesCache) {
+                PartMemory.Source source = new PartMemory.Source(route.service(), askedAt, mark);
+                keep.accept(fetched.orElseThrow().part(), source);
+            }
+            return fetched.map(Fetched::part);
+        });
     }
 
     void keep(String address, Part part, PartMemory.Source source) {

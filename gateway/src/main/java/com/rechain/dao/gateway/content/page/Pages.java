@@ -104,9 +104,12 @@ public final class Pages {
             case "start" -> PageContents.loadStartPage(page);
             case "spaces/*" ->
                     ID_OR_SLUG.matcher(key).matches()
-                            ? PageContents.space(page, key)
+                            ? PageContents.loadSpacePage(page, key)
                             : notFound(call, "space");
-            default -> isId(key) ? PageContents.proposal(page, key) : notFound(call, "proposal");
+            default ->
+                    isId(key)
+                            ? PageContents.loadProposalPage(page, key)
+                            : notFound(call, "proposal");
         };
     }
 

@@ -27,7 +27,6 @@ public final class GatewayPages {
         this.app = app;
     }
 
-    /** The page that answers {@code request}; null if there is none. */
     public @Nullable LocalPage find(HttpServerRequest request) {
         String path = request.path();
         boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;

@@ -1,19 +1,14 @@
 package com.rechain.dao.gateway.content.site;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.gateway.PackedFiles;
+import com.rechain.dao.gateway.content.site.brand.SiteFiles;
 import com.rechain.dao.gateway.request.http.header.EntityTags;
 import io.vertx.core.buffer.Buffer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPOutputStream;
 
 /**
  * Adds New Relic's browser agent to the web app: a script of our own with the settings, which loads
@@ -82,57 +77,24 @@ public final class NewRelicAgent {
     }
 
     /** A copy of the app's files (by path, with compressed variants) with the agent added. */
-    Map<String, byte[]> addTo(Map<String, byte[]> files) {
-        Map<String, byte[]> changed = new HashMap<>(files);
+    Map<String, byte[]> addTo(Map<String, byte[]> contents) {
+        SiteFiles files = new SiteFiles(contents);
         String tag = "  <script src=\"%s\" async></script>\n".formatted(SCRIPT);
-        String document = text(files, WebApp.DOCUMENT).replace(HEAD_END, tag + HEAD_END);
-        put(changed, WebApp.DOCUMENT, document);
-        put(changed, SCRIPT, script());
+        String document = files.text(WebApp.DOCUMENT).replace(HEAD_END, tag + HEAD_END);
+        files.put(WebApp.DOCUMENT, document);
+        files.put(SCRIPT, script());
         // Changes the service worker, because browsers cache the document until it changes.
         String version = EntityTags.of(Buffer.buffer(document + policy()));
-        put(changed, WebApp.WORKER, text(files, WebApp.WORKER) + "\n// " + version);
-        return changed;
+        files.change(WebApp.WORKER, code -> code + "\n// " + version);
+        return files.all();
     }
 
     private String script() {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (InputStream code = loader.getResourceAsStream("new-relic/agent.js")) {
-            if (code == null) {
-                throw new IOException("Missing from this build: new-relic/agent.js");
-            }
-            String call = "startNewRelic(%s);\n".formatted(json());
-            return new String(code.readAllBytes(), UTF_8) + "\n" + call;
+        try {
+            String json = new ObjectMapper().writeValueAsString(settings);
+            return PackedFiles.text("new-relic/agent.js") + "\nstartNewRelic(" + json + ");\n";
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read the script packed into this build", e);
         }
-    }
-
-    private String json() throws JsonProcessingException {
-        return new ObjectMapper().writeValueAsString(settings);
-    }
-
-    private static String text(Map<String, byte[]> files, String path) {
-        byte[] content = files.get(path);
-        if (content == null) {
-            throw new IllegalArgumentException("The web app has no " + path);
-        }
-        return new String(content, UTF_8);
-    }
-
-    private static void put(Map<String, byte[]> files, String path, String text) {
-        byte[] content = text.getBytes(UTF_8);
-        files.put(path, content);
-        files.put(path + ".gz", gzip(content));
-        files.remove(path + ".br");
-    }
-
-    private static byte[] gzip(byte[] content) {
-        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        try (GZIPOutputStream gzip = new GZIPOutputStream(compressed)) {
-            gzip.write(content);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Failed to compress a file of the web app", e);
-        }
-        return compressed.toByteArray();
     }
 }

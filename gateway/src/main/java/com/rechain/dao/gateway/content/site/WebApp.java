@@ -1,14 +1,12 @@
 package com.rechain.dao.gateway.content.site;
 
+import com.rechain.dao.gateway.PackedFiles;
 import com.rechain.dao.gateway.content.site.brand.BrandedSite;
 import com.rechain.dao.gateway.request.http.LocalPage;
 import com.rechain.dao.platform.brand.BrandConfig;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,9 +49,9 @@ public final class WebApp {
     static Map<String, byte[]> contents(BrandConfig brand) {
         try {
             Map<String, byte[]> contents = new HashMap<>();
-            String names = new String(read("files.txt"), StandardCharsets.UTF_8);
+            String names = PackedFiles.text(FOLDER + "files.txt");
             for (String name : names.lines().toList()) {
-                contents.put("/" + name, read(name));
+                contents.put("/" + name, PackedFiles.read(FOLDER + name));
             }
             return BrandedSite.of(contents, brand);
         } catch (IOException e) {
@@ -91,12 +89,10 @@ public final class WebApp {
         return new WebApp(contents, files, document, extraDirectives, safe);
     }
 
-    /** The same app with New Relic's agent. */
     public WebApp with(NewRelicAgent agent) {
         return of(agent.addTo(contents), agent.policy(), safe);
     }
 
-    /** The same app as a Safe App. */
     public WebApp with(SafeApp safeApp) {
         return of(safeApp.addTo(contents), extraPolicy, safeApp);
     }
@@ -104,7 +100,7 @@ public final class WebApp {
     /** The path templates of all pages, such as {@code /p/:id}. */
     public static Set<String> pages() {
         try {
-            return new String(read("pages.txt"), StandardCharsets.UTF_8)
+            return PackedFiles.text(FOLDER + "pages.txt")
                     .lines()
                     .collect(Collectors.toUnmodifiableSet());
         } catch (IOException e) {
@@ -117,22 +113,11 @@ public final class WebApp {
         return files.get(path.endsWith(SafeApp.MANIFEST) ? SafeApp.MANIFEST : path);
     }
 
-    /** The document that shows every page of the app. */
     LocalPage document() {
         return document;
     }
 
     static boolean isCompressed(String path) {
-        return List.of(".br", ".gz").stream().anyMatch(path::endsWith);
-    }
-
-    private static byte[] read(String name) throws IOException {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (InputStream content = loader.getResourceAsStream(FOLDER + name)) {
-            if (content == null) {
-                throw new IOException("Missing from this build: " + FOLDER + name);
-            }
-            return content.readAllBytes();
-        }
+        return path.endsWith(".br") || path.endsWith(".gz");
     }
 }

@@ -2,25 +2,16 @@ package com.rechain.dao.gateway.proxy.balance;
 
 /** The balancing strategies that can be configured. */
 public enum BalanceStrategy {
-    ROUND_ROBIN {
-        @Override
-        public Balancer balancer() {
-            return new RoundRobin();
-        }
-    },
-    LEAST_REQUESTS {
-        @Override
-        public Balancer balancer() {
-            return new LeastRequests();
-        }
-    },
-    POWER_OF_TWO {
-        @Override
-        public Balancer balancer() {
-            return new PowerOfTwo();
-        }
-    };
+    ROUND_ROBIN,
+    LEAST_REQUESTS,
+    POWER_OF_TWO;
 
     /** Creates a balancer with its own state. */
-    public abstract Balancer balancer();
+    public Balancer balancer() {
+        return switch (this) {
+            case ROUND_ROBIN -> new RoundRobin();
+            case LEAST_REQUESTS -> new LeastRequests();
+            case POWER_OF_TWO -> new PowerOfTwo();
+        };
+    }
 }

@@ -83,19 +83,16 @@ final class Attempt {
         return now - body.lastProgressAt() >= longest.toNanos();
     }
 
-    /** Fails the attempt because its time is up. */
     void expire() {
         fail(AttemptResult.SLOW);
     }
 
-    /** Whether the whole request has been sent. */
     boolean requestSent() {
         return !exchange.call().hasBody()
                 || exchange.body() != null
                 || body != null && body.isComplete();
     }
 
-    /** The open event streams of this attempt's event loop. */
     EventStreams eventStreams() {
         return exchange.forwarder().eventStreams;
     }

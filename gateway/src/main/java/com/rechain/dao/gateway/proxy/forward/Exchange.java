@@ -45,9 +45,6 @@ final class Exchange {
     private @Nullable Attempt current;
     private boolean finished;
 
-    /**
-     * @param call the request to forward
-     */
     Exchange(Forwarder forwarder, Call call, Route route, ResponseHandler handler) {
         this.forwarder = forwarder;
         this.call = call;
@@ -134,7 +131,6 @@ final class Exchange {
         return Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()));
     }
 
-    /** Writes the request headers of an attempt into {@code to}. */
     void writeHeaders(MultiMap to) {
         handler.writeHeaders(forwarder.headers, call, to, remainingMillis());
     }

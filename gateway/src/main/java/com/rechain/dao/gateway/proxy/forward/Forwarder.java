@@ -73,7 +73,6 @@ public final class Forwarder {
         eventStreams.endAll();
     }
 
-    /** Closes the connections to the instances. */
     public void close() {
         loopDelay.stop();
         timeouts.stop();

@@ -12,12 +12,10 @@ import io.vertx.core.http.HttpMethod;
  * {@link #responded} or {@link #failed} is called, unless the caller disconnects.
  */
 public interface ResponseHandler {
-    /** The method of the request to the service. */
     default HttpMethod method(Call call) {
         return call.request().method();
     }
 
-    /** The path and query of the request to the service. */
     default String uri(Call call) {
         return call.request().uri();
     }

@@ -30,18 +30,10 @@ public final class ResponseRelay {
     private long stallTimer = NO_TIMER;
     private boolean finished;
 
-    private ResponseRelay(Call call, Attempt attempt, HttpClientResponse from) {
+    ResponseRelay(Call call, Attempt attempt, HttpClientResponse from) {
         this.call = call;
         this.attempt = attempt;
         this.from = from;
-    }
-
-    /**
-     * @param received the part of the body that has already been read, if any
-     */
-    static void start(
-            Call call, Attempt attempt, HttpClientResponse from, @Nullable Buffer received) {
-        new ResponseRelay(call, attempt, from).relay(received);
     }
 
     /**
@@ -56,7 +48,8 @@ public final class ResponseRelay {
         GatewayResponses.closeIfLast(call);
     }
 
-    private void relay(@Nullable Buffer received) {
+    /** Starts streaming. {@code received} is the part of the body that was already read, if any. */
+    void start(@Nullable Buffer received) {
         call.end().ifCutOff(this::cancel);
         call.end().always(this::stop);
         writeHead();

@@ -39,7 +39,7 @@ public final class ServiceResponse {
             cancel();
             return;
         }
-        ResponseRelay.start(call, attempt, response, received);
+        new ResponseRelay(call, attempt, response).start(received);
     }
 
     /** Reads and ignores the body, which keeps the connection usable. For short bodies. */

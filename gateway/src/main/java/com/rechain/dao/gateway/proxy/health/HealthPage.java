@@ -54,7 +54,6 @@ public final class HealthPage implements LocalPage {
         GatewayResponses.send(call, status, UncheckedJson.bytes(JSON, new Health(worst, services)));
     }
 
-    /** The effect of a service's state on the state of the platform. */
     private static State effect(Service service, State state) {
         return state == State.DOWN && !service.isEssential() ? State.DEGRADED : state;
     }
@@ -66,9 +65,7 @@ public final class HealthPage implements LocalPage {
         return new ServiceState(state, ready, instances.size());
     }
 
-    /** The response body. */
     record Health(State status, Map<String, ServiceState> services) {}
 
-    /** The state of one service in the response body. */
     record ServiceState(State status, long ready, long instances) {}
 }

@@ -15,7 +15,6 @@ public final class WarmUp {
 
     private volatile boolean over;
 
-    /** Whether the warm-up has finished. */
     public boolean isOver() {
         return over;
     }

@@ -21,7 +21,6 @@ public final class AverageTime {
         }
     }
 
-    /** Whether there were enough requests for an average. */
     boolean isKnown() {
         return samples >= MIN_SAMPLES;
     }

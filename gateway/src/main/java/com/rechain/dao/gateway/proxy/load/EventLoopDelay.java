@@ -50,7 +50,6 @@ public final class EventLoopDelay {
         vertx.cancelTimer(timer);
     }
 
-    /** Whether requests of {@code priority} are rejected at the moment. */
     public boolean rejects(Priority priority) {
         return priority.compareTo(Priority.VOTE) < 0 && priority.ordinal() < rejectedPriorities;
     }

@@ -6,7 +6,6 @@ import com.rechain.dao.gateway.proxy.measure.BrowserReport.View;
 import com.rechain.dao.gateway.request.route.Route;
 import com.rechain.dao.gateway.request.route.RouteTable;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.Locale;
@@ -56,10 +55,7 @@ final class BrowserMetrics {
         record("dao.browser.interaction.delay", page, view.interactionDelay());
         Double shift = view.layoutShift();
         if (shift != null) {
-            DistributionSummary.builder("dao.browser.layout.shift")
-                    .tag(PAGE, page)
-                    .register(registry)
-                    .record(shift);
+            registry.summary("dao.browser.layout.shift", PAGE, page).record(shift);
         }
     }
 
@@ -91,10 +87,7 @@ final class BrowserMetrics {
 
     private void record(String name, String page, @Nullable Integer millis) {
         if (millis != null) {
-            Timer.builder(name)
-                    .tag(PAGE, page)
-                    .register(registry)
-                    .record(millis, TimeUnit.MILLISECONDS);
+            registry.timer(name, PAGE, page).record(millis, TimeUnit.MILLISECONDS);
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,6 @@ public final class GatewayMetrics {
         Gauge.builder("dao.gateway.users", users::getAsInt).register(registry);
     }
 
-    /** Records an attempt at {@code service} that ended after {@code nanos}. */
     public void recordAttempt(Service service, AttemptResult result, long nanos) {
         Map<AttemptResult, Timer> timers = attempts.get(service);
         Timer timer = timers == null ? null : timers.get(result);
@@ -95,19 +95,14 @@ public final class GatewayMetrics {
         }
     }
 
-    /** Counts a retry of a request to {@code service}. */
     public void recordRetry(Service service) {
         increment(retries.get(service));
     }
 
-    /**
-     * Counts a request to {@code service} that was rejected because {@code where} is overloaded.
-     */
     public void recordShed(Service service, Priority priority, Shed where) {
         increment(sheds.get(new Shedding(service, priority, where)));
     }
 
-    /** Counts the ejection of an instance of {@code service}. */
     public void recordEjection(Service service) {
         increment(ejections.get(service));
     }
@@ -153,49 +148,24 @@ public final class GatewayMetrics {
     }
 
     private void watch(Upstream upstream) {
-        String service = upstream.service().label();
-        Gauge.builder("dao.gateway.in.flight", upstream, GatewayMetrics::requests)
-                .tag("service", service)
+        sumGauge("dao.gateway.in.flight", upstream, Instance::inFlight).register(registry);
+        sumGauge("dao.gateway.streams", upstream, i -> i.inFlight(Traffic.STREAM))
                 .register(registry);
-        Gauge.builder("dao.gateway.streams", upstream, GatewayMetrics::streams)
-                .tag("service", service)
+        sumGauge("dao.gateway.uploads", upstream, i -> i.inFlight(Traffic.UPLOAD))
                 .register(registry);
-        Gauge.builder("dao.gateway.uploads", upstream, GatewayMetrics::uploads)
-                .tag("service", service)
-                .register(registry);
-        Gauge.builder("dao.gateway.limit", upstream, GatewayMetrics::limit)
-                .tag("service", service)
-                .register(registry);
+        sumGauge("dao.gateway.limit", upstream, Instance::limit).register(registry);
         for (Readiness readiness : Readiness.values()) {
-            Gauge.builder("dao.gateway.instances", upstream, u -> count(u, readiness))
-                    .tag("service", service)
+            sumGauge("dao.gateway.instances", upstream, i -> i.readiness() == readiness ? 1 : 0)
                     .tag("readiness", readiness.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
     }
 
-    private static double requests(Upstream upstream) {
-        return upstream.instances().stream().mapToInt(Instance::inFlight).sum();
-    }
-
-    private static double limit(Upstream upstream) {
-        return upstream.instances().stream().mapToInt(Instance::limit).sum();
-    }
-
-    private static double streams(Upstream upstream) {
-        return inFlight(upstream, Traffic.STREAM);
-    }
-
-    private static double uploads(Upstream upstream) {
-        return inFlight(upstream, Traffic.UPLOAD);
-    }
-
-    private static double inFlight(Upstream upstream, Traffic traffic) {
-        return upstream.instances().stream().mapToInt(i -> i.inFlight(traffic)).sum();
-    }
-
-    private static double count(Upstream upstream, Readiness readiness) {
-        return upstream.instances().stream().filter(i -> i.readiness() == readiness).count();
+    /** A gauge that adds up {@code value} over all instances of a service. */
+    private static Gauge.Builder<Upstream> sumGauge(
+            String name, Upstream upstream, ToIntFunction<Instance> value) {
+        return Gauge.builder(name, upstream, u -> u.instances().stream().mapToInt(value).sum())
+                .tag("service", upstream.service().label());
     }
 
     private static String outcome(int status) {

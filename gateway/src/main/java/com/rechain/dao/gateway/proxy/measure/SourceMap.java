@@ -2,8 +2,8 @@ package com.rechain.dao.gateway.proxy.measure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.gateway.PackedFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 
@@ -23,8 +23,8 @@ record SourceMap(JsonNode map) {
 
     /** The map of the script {@code file}; empty if this version of the app has no such file. */
     static Optional<SourceMap> of(String file) {
-        ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        try (InputStream map = loader.getResourceAsStream("source-maps/" + file + ".map")) {
+        try {
+            byte[] map = PackedFiles.find("source-maps/" + file + ".map");
             return map == null ? Optional.empty() : Optional.of(new SourceMap(JSON.readTree(map)));
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read the source map of " + file, e);

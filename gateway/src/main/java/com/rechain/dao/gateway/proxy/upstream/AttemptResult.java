@@ -21,7 +21,6 @@ public enum AttemptResult {
         this.failure = failure;
     }
 
-    /** Whether it counts as a failure of the instance. */
     public boolean isFailure() {
         return failure;
     }

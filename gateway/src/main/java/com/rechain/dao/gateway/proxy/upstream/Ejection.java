@@ -26,7 +26,6 @@ final class Ejection {
         return ejected && now - endsAtNanos < 0;
     }
 
-    /** When the last ejection ends or ended. */
     synchronized long endsAt() {
         return endsAtNanos;
     }

@@ -74,7 +74,6 @@ public final class Instance implements BalanceTarget {
         return address;
     }
 
-    /** The address to connect to. */
     public SocketAddress socket() {
         return socket;
     }
@@ -102,12 +101,10 @@ public final class Instance implements BalanceTarget {
         return readiness == Readiness.READY && clock.getAsLong() - usedAt > UNUSED_AFTER_NANOS;
     }
 
-    /** Whether its circuit breaker allows requests now. */
     boolean isAllowed() {
         return breaker.allows(clock.getAsLong());
     }
 
-    /** Whether the instance is currently ejected because of its failures. */
     boolean isEjected() {
         return ejection.isEjected(clock.getAsLong());
     }

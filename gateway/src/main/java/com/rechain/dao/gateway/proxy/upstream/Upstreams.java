@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
@@ -50,11 +51,7 @@ public class Upstreams {
 
     /** The instances of {@code service}; always the same object. */
     public Upstream of(Service service) {
-        Upstream upstream = upstreams.get(service);
-        if (upstream == null) {
-            throw new IllegalStateException("No instances are configured for " + service.label());
-        }
-        return upstream;
+        return Objects.requireNonNull(upstreams.get(service));
     }
 
     /** Resolves all names again. Blocks. Instances that remain keep their state. */
@@ -71,9 +68,10 @@ public class Upstreams {
         ResilienceConfig.RetryConfig retry = resilience.retry();
         RetryBudget budget = new RetryBudget(retry.budget(), retry.reserve());
         upstreams.put(service, new Upstream(service, strategy.balancer(), budget));
-        specs.put(service, InstanceSpec.parseAll(entries));
+        List<InstanceSpec> parsed = InstanceSpec.parseAll(entries);
+        specs.put(service, parsed);
         List<InstanceAddress> fixed = new ArrayList<>();
-        for (InstanceSpec spec : InstanceSpec.parseAll(entries)) {
+        for (InstanceSpec spec : parsed) {
             if (!spec.byName()) {
                 fixed.add(spec.at(spec.host(), managementPort));
             }
@@ -86,7 +84,8 @@ public class Upstreams {
         try {
             for (InstanceSpec spec : wanted) {
                 if (spec.byName()) {
-                    lookup.addresses(spec.host()).forEach(ip -> addresses.add(at(spec, ip)));
+                    lookup.addresses(spec.host())
+                            .forEach(ip -> addresses.add(spec.at(ip, managementPort)));
                 } else {
                     addresses.add(spec.at(spec.host(), managementPort));
                 }
@@ -98,10 +97,6 @@ public class Upstreams {
             return;
         }
         update(of(service), addresses);
-    }
-
-    private InstanceAddress at(InstanceSpec spec, String ip) {
-        return spec.at(ip, managementPort);
     }
 
     private void update(Upstream upstream, List<InstanceAddress> addresses) {

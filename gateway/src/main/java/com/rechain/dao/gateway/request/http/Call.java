@@ -50,7 +50,10 @@ public final class Call {
         this.vertx = vertx;
         this.request = request;
         this.requestId = RequestIds.acceptOrMake(request.getHeader(REQUEST_ID));
-        this.step = tracing.isOff() ? TraceStep.NONE : resume(request, tracing);
+        this.step =
+                tracing.isOff()
+                        ? TraceStep.NONE
+                        : tracing.resume("request", SpanKind.SERVER, request.getHeader(TRACE));
         this.end = new CallEnd(request);
         this.secure = request.isSSL();
         this.multiplexed = request.version() == HttpVersion.HTTP_2;
@@ -93,11 +96,6 @@ public final class Call {
         return known;
     }
 
-    private static TraceStep resume(HttpServerRequest request, Tracing tracing) {
-        return tracing.resume("request", SpanKind.SERVER, request.getHeader(TRACE));
-    }
-
-    /** The span that records this request. */
     public TraceStep step() {
         return step;
     }
@@ -117,7 +115,6 @@ public final class Call {
         return end;
     }
 
-    /** Whether a body follows the headers. */
     public boolean hasBody() {
         return hasBody;
     }
@@ -143,7 +140,6 @@ public final class Call {
         secure = true;
     }
 
-    /** Whether the connection is closed after the response. */
     public boolean closesConnection() {
         return closesConnection;
     }

@@ -65,7 +65,6 @@ public final class RequestChecks {
         return null;
     }
 
-    /** The problem for a body that is too large for {@code route}. */
     public Problem tooLarge(Route route) {
         return GatewayProblem.PAYLOAD_TOO_LARGE.with(
                 "The body may have at most %d bytes.".formatted(limits.bodyBytes(route.traffic())));

@@ -1,13 +1,11 @@
 package com.rechain.dao.gateway.request.http;
 
 import com.rechain.dao.gateway.request.http.header.DroppedHeaders;
-import com.rechain.dao.gateway.request.http.header.HeaderFields;
 import com.rechain.dao.platform.request.RequestIds;
 import com.rechain.dao.platform.request.TraceContext;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Writes the headers that a service receives: those of the caller except for {@link
@@ -42,16 +40,7 @@ public final class RequestHeaders {
     /** Fills {@code to} for {@code call}; the service has {@code remaining} ms left to respond. */
     public void write(Call call, MultiMap to, long remaining) {
         MultiMap from = call.request().headers();
-        Set<String> connectionOnly = DroppedHeaders.namedByConnection(from);
-        HeaderFields.each(
-                from,
-                (name, value) -> {
-                    if (!DroppedHeaders.isDroppedFromRequests(name)
-                            && (connectionOnly.isEmpty()
-                                    || !connectionOnly.contains(name.toString()))) {
-                        to.add(name, value);
-                    }
-                });
+        DroppedHeaders.copyRequest(from, to);
         if (call.isMultiplexed()) {
             joinCookies(from, to);
         }

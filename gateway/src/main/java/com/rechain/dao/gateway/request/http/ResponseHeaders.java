@@ -1,10 +1,8 @@
 package com.rechain.dao.gateway.request.http;
 
 import com.rechain.dao.gateway.request.http.header.DroppedHeaders;
-import com.rechain.dao.gateway.request.http.header.HeaderFields;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
-import java.util.Set;
 
 /** Writes the headers that a caller receives: those of the service, and those of the gateway. */
 public final class ResponseHeaders {
@@ -30,23 +28,9 @@ public final class ResponseHeaders {
 
     /** Copies the headers of a service and adds the gateway's own. */
     public static void write(Call call, MultiMap from, MultiMap to) {
-        copy(from, to);
+        DroppedHeaders.copyResponse(from, to);
         FramedCookies.partition(call.request().headers(), to);
         addMissing(call, to);
-    }
-
-    /** Copies the headers of a service except for {@link DroppedHeaders}. */
-    public static void copy(MultiMap from, MultiMap to) {
-        Set<String> connectionOnly = DroppedHeaders.namedByConnection(from);
-        HeaderFields.each(
-                from,
-                (name, value) -> {
-                    if (!DroppedHeaders.isDroppedFromResponses(name)
-                            && (connectionOnly.isEmpty()
-                                    || !connectionOnly.contains(name.toString()))) {
-                        to.add(name, value);
-                    }
-                });
     }
 
     /** Adds the gateway's headers; those that {@code to} already has take precedence. */

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.request.Networks;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -99,10 +100,8 @@ public final class TrustedProxies {
                 return false;
             }
             int whole = bits / 8;
-            for (int i = 0; i < whole; i++) {
-                if (address[i] != network[i]) {
-                    return false;
-                }
+            if (!Arrays.equals(address, 0, whole, network, 0, whole)) {
+                return false;
             }
             int rest = bits % 8;
             return rest == 0 || ((address[whole] ^ network[whole]) & 0xff) >> (8 - rest) == 0;

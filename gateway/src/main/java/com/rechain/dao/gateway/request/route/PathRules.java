@@ -17,11 +17,11 @@ public final class PathRules {
         }
         int query = uri.indexOf('?');
         int end = query < 0 ? uri.length() : query;
-        String reason = inPath(uri, end);
+        String reason = pathRefusal(uri, end);
         return reason != null || query < 0 ? reason : queryRefusal(uri, query + 1);
     }
 
-    private static @Nullable String inPath(String uri, int end) {
+    private static @Nullable String pathRefusal(String uri, int end) {
         boolean escapes = false;
         for (int i = 0; i < end; i++) {
             char c = uri.charAt(i);

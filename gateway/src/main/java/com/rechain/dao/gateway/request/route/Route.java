@@ -28,7 +28,6 @@ public record Route(
         this(template, service, traffic, methods, Priority.OTHER, traffic == Traffic.PLAIN);
     }
 
-    /** The same route with another priority. */
     public Route with(Priority other) {
         return new Route(template, service, traffic, methods, other, shared);
     }

@@ -25,7 +25,6 @@ final class Utf8Check {
         return true;
     }
 
-    /** Whether the last character is complete. */
     boolean complete() {
         return missingBytes == 0;
     }

@@ -24,7 +24,6 @@ final class ConnectionLimit {
         open.decrementAndGet();
     }
 
-    /** The number of open connections. */
     int openCount() {
         return open.get();
     }

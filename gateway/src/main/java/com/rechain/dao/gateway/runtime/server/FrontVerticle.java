@@ -73,7 +73,7 @@ final class FrontVerticle extends AbstractVerticle {
         // HTTP/2 needs no timeout for headers: the decoder limits their frames, and the idle
         // timeout covers the rest.
         if (pipeline.get(DECODER) != null) {
-            HeadTimeout.install(pipeline, DECODER, gateway.http().headTimeout());
+            HeadTimeout.install(pipeline, DECODER, gateway.config().http().headTimeout());
         }
     }
 
@@ -81,13 +81,13 @@ final class FrontVerticle extends AbstractVerticle {
         // In HTTP/2, the request path is one of the headers.
         long maxHeaderBytes = limits.headers().asLongValue() + limits.requestLine().asLongValue();
         return new Http2Settings()
-                .setMaxConcurrentStreams(gateway.http().maxStreams())
+                .setMaxConcurrentStreams(gateway.config().http().maxStreams())
                 .setMaxHeaderListSize(maxHeaderBytes);
     }
 
     private HttpServerOptions options() {
-        HttpConfig http = gateway.http();
-        LimitsConfig limits = gateway.limits();
+        HttpConfig http = gateway.config().http();
+        LimitsConfig limits = gateway.config().limits();
         HttpServerOptions options =
                 new HttpServerOptions()
                         .setHost(http.host())

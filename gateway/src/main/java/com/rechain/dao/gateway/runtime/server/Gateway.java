@@ -25,7 +25,6 @@ import com.rechain.dao.gateway.proxy.health.WarmUp;
 import com.rechain.dao.gateway.proxy.measure.BrowserReportPage;
 import com.rechain.dao.gateway.proxy.measure.GatewayMetrics;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
-import com.rechain.dao.gateway.request.http.LimitsConfig;
 import com.rechain.dao.gateway.request.http.LocalPage;
 import com.rechain.dao.gateway.request.http.RequestChecks;
 import com.rechain.dao.gateway.request.http.RequestHeaders;
@@ -149,7 +148,6 @@ public final class Gateway {
         return port;
     }
 
-    /** The micro-cache for public responses. */
     public MicroCache cache() {
         return cache;
     }
@@ -172,7 +170,6 @@ public final class Gateway {
         return port != 0 && warmUp.isOver() && !keys.awaited() && !draining.hasBegun();
     }
 
-    /** Whether access tokens can be checked. */
     public boolean hasKeys() {
         return keys.loaded();
     }
@@ -221,12 +218,8 @@ public final class Gateway {
         return connections;
     }
 
-    HttpConfig http() {
-        return config.http();
-    }
-
-    LimitsConfig limits() {
-        return config.limits();
+    GatewayConfig config() {
+        return config;
     }
 
     Consumer<HttpServerOptions> tls() {
@@ -237,10 +230,10 @@ public final class Gateway {
         port = actualPort;
     }
 
-    /** A forwarder for the event loop of {@code ofLoop}. */
-    Forwarder forwarder(Vertx ofLoop) {
+    /** A forwarder for the current event loop. */
+    Forwarder forwarder(Vertx eventLoop) {
         return new Forwarder(
-                ofLoop,
+                eventLoop,
                 upstreams,
                 checks,
                 headers,

@@ -30,11 +30,7 @@ public final class CacheMetrics {
     public CacheMetrics(MeterRegistry registry, Collection<Route> routes) {
         for (Route route : routes) {
             results.put(route, counters(registry, route.template()));
-            loads.put(
-                    route,
-                    Timer.builder("dao.gateway.cache.load")
-                            .tag("uri", route.template())
-                            .register(registry));
+            loads.put(route, registry.timer("dao.gateway.cache.load", "uri", route.template()));
         }
         purges = registry.counter("dao.gateway.cache.purges", "scope", "tag");
         purgesOfAll = registry.counter("dao.gateway.cache.purges", "scope", "all");
@@ -54,7 +50,6 @@ public final class CacheMetrics {
         }
     }
 
-    /** Records a fetch from the service of {@code route} that took {@code nanos}. */
     public void recordLoad(Route route, long nanos) {
         Timer timer = loads.get(route);
         if (timer != null) {
@@ -90,10 +85,8 @@ public final class CacheMetrics {
         for (CacheResult result : CacheResult.values()) {
             counters.put(
                     result,
-                    Counter.builder("dao.gateway.cache.requests")
-                            .tag("uri", uri)
-                            .tag("result", result.label())
-                            .register(registry));
+                    registry.counter(
+                            "dao.gateway.cache.requests", "uri", uri, "result", result.label()));
         }
         return counters;
     }

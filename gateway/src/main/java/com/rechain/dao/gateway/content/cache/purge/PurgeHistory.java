@@ -21,7 +21,6 @@ public final class PurgeHistory {
     private volatile long lastFullPurge;
     private volatile boolean received;
 
-    /** The number of purges so far. */
     public long count() {
         return count;
     }

@@ -18,7 +18,6 @@ interface BrandPicture {
     /** The extension of the file that is served: {@code svg} or {@code png}. */
     String extension();
 
-    /** The content of the file that is served. */
     byte[] content();
 
     /** Draws the whole picture into {@code area}, which has the same aspect ratio. */
@@ -51,7 +50,6 @@ interface BrandPicture {
         return png(icon);
     }
 
-    /** Encodes {@code image} as PNG. */
     static byte[] png(BufferedImage image) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try {

@@ -67,25 +67,7 @@ public final class BrandedSite {
     /** The brand data for the app's header and footer; {@code brand.ts} reads it. */
     private ObjectNode data(String name) {
         ObjectNode data = SiteHead.object().put("name", name);
-        folder.picture("logo")
-                .ifPresent(logo -> {
-                    ObjectNode shown =
-                            data.putObject("logo")
-                                    .put(
-                                            "light",
-                                            addOfflineFile(
-                                                    "logo", logo.extension(), logo.content()))
-                                    .put("width", Math.round(LOGO_HEIGHT * logo.ratio()))
-                                    .put("height", LOGO_HEIGHT);
-                    folder.picture("logo-dark")
-                            .ifPresent(dark ->
-                                    shown.put(
-                                            "dark",
-                                            addOfflineFile(
-                                                    "logo-dark",
-                                                    dark.extension(),
-                                                    dark.content())));
-                });
+        folder.picture("logo").ifPresent(logo -> addLogo(logo, data.putObject("logo")));
         ObjectNode texts = data.putObject("texts");
         for (LegalText text : folder.texts()) {
             String file = text.page() + (text.language().isEmpty() ? "" : "." + text.language());
@@ -95,6 +77,16 @@ public final class BrandedSite {
                             addOfflineFile(file, "md", text.markdown().getBytes(UTF_8)));
         }
         return data;
+    }
+
+    private void addLogo(BrandPicture logo, ObjectNode data) {
+        data.put("light", addOfflineFile("logo", logo.extension(), logo.content()))
+                .put("width", Math.round(LOGO_HEIGHT * logo.ratio()))
+                .put("height", LOGO_HEIGHT);
+        BrandPicture dark = folder.picture("logo-dark").orElse(null);
+        if (dark != null) {
+            data.put("dark", addOfflineFile("logo-dark", dark.extension(), dark.content()));
+        }
     }
 
     /** Adds an icon, made from the logo if the operator has none, and returns its path. */

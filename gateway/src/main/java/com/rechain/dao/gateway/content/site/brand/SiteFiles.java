@@ -9,13 +9,11 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 
 /** The files of the web app by path, while the operator's settings are applied. */
 public final class SiteFiles {
-    private static final Set<String> COMPRESSED = Set.of("png");
     private static final int HASH_BYTES = 5;
 
     private final Map<String, byte[]> files;
@@ -32,7 +30,8 @@ public final class SiteFiles {
     String add(String name, String extension, byte[] content) {
         String path = "/assets/%s-%s.%s".formatted(name, hash(content), extension);
         files.put(path, content);
-        if (!COMPRESSED.contains(extension)) {
+        // PNG is compressed already.
+        if (!extension.equals("png")) {
             files.put(path + ".gz", gzip(content));
         }
         return path;
@@ -40,13 +39,17 @@ public final class SiteFiles {
 
     /** Edits an existing text file, and replaces its compressed variants. */
     public void change(String path, UnaryOperator<String> change) {
-        byte[] content = change.apply(text(path)).getBytes(UTF_8);
+        put(path, change.apply(text(path)));
+    }
+
+    public void put(String path, String text) {
+        byte[] content = text.getBytes(UTF_8);
         files.put(path, content);
         files.put(path + ".gz", gzip(content));
         files.remove(path + ".br");
     }
 
-    String text(String path) {
+    public String text(String path) {
         byte[] content = files.get(path);
         if (content == null) {
             throw new IllegalStateException("The web app has no " + path);

@@ -11,16 +11,14 @@ final class StyleSheet {
 
     static String of(Rgb color) {
         return Arrays.stream(ThemeBackground.values())
-                .map(background ->
-                        rule(
-                                background.theme(),
-                                BrandShades.of(color, background),
-                                ButtonColors.of(color)))
+                .map(background -> rule(color, background))
                 .collect(Collectors.joining());
     }
 
     // The selector is more specific than the app's, so style sheet order does not matter.
-    private static String rule(String theme, BrandShades shades, ButtonColors button) {
+    private static String rule(Rgb color, ThemeBackground background) {
+        BrandShades shades = BrandShades.of(color, background);
+        ButtonColors button = ButtonColors.of(color);
         return """
         html:root[data-theme="%s"] {
           --primary: %s;
@@ -33,7 +31,7 @@ final class StyleSheet {
         }
         """
                 .formatted(
-                        theme,
+                        background.theme(),
                         shades.primary(),
                         shades.strong(),
                         shades.onPrimary(),

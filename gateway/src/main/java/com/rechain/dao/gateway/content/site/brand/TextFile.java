@@ -55,16 +55,12 @@ final class TextFile {
         if (file.length < 2) {
             return UTF_8;
         }
+        int firstTwo = Byte.toUnsignedInt(file[0]) << 8 | Byte.toUnsignedInt(file[1]);
         // Without a byte-order mark, a zero byte in the first letter indicates UTF-16.
-        if (isByteOrderMark(file[0], 0xFF, file[1], 0xFE) || (file[0] != 0 && file[1] == 0)) {
+        if (firstTwo == 0xFFFE || (file[0] != 0 && file[1] == 0)) {
             return UTF_16LE;
         }
-        boolean isBigEndian =
-                isByteOrderMark(file[0], 0xFE, file[1], 0xFF) || (file[0] == 0 && file[1] != 0);
+        boolean isBigEndian = firstTwo == 0xFEFF || (file[0] == 0 && file[1] != 0);
         return isBigEndian ? UTF_16BE : UTF_8;
-    }
-
-    private static boolean isByteOrderMark(byte first, int one, byte second, int two) {
-        return Byte.toUnsignedInt(first) == one && Byte.toUnsignedInt(second) == two;
     }
 }

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.PoolOptions;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -35,13 +36,8 @@ public final class HttpClients {
         }
     }
 
-    /** The client for requests of this kind. */
     public HttpClient of(Traffic traffic) {
-        HttpClient client = clients.get(traffic);
-        if (client == null) {
-            throw new IllegalStateException("No HTTP client for " + traffic);
-        }
-        return client;
+        return Objects.requireNonNull(clients.get(traffic));
     }
 
     public void close() {

@@ -34,7 +34,6 @@ public final class RequestBody {
         from.resume();
     }
 
-    /** Whether the whole body has been sent. */
     public boolean isComplete() {
         return complete;
     }

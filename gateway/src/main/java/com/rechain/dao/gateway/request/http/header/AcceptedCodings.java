@@ -43,12 +43,10 @@ public final class AcceptedCodings {
         return FIELDS[variant];
     }
 
-    /** Whether this variant allows a Brotli response. */
     public static boolean allowBrotli(int variant) {
         return variant > 0 && (variant & BROTLI) != 0;
     }
 
-    /** Whether this variant allows a gzip response. */
     public static boolean allowGzip(int variant) {
         return variant > 0 && (variant & GZIP) != 0;
     }

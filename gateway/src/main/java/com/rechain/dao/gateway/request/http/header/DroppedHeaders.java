@@ -7,6 +7,7 @@ import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Decides which header fields the gateway does not pass on. */
 public final class DroppedHeaders {
@@ -57,7 +58,16 @@ public final class DroppedHeaders {
 
     private DroppedHeaders() {}
 
-    /** Whether a header of this name is dropped from requests. */
+    /** Copies the headers of a caller's request, without the dropped ones. */
+    public static void copyRequest(MultiMap from, MultiMap to) {
+        copyExcept(DroppedHeaders::isDroppedFromRequests, from, to);
+    }
+
+    /** Copies the headers of a service's response, without the dropped ones. */
+    public static void copyResponse(MultiMap from, MultiMap to) {
+        copyExcept(DroppedHeaders::isDroppedFromResponses, from, to);
+    }
+
     public static boolean isDroppedFromRequests(CharSequence name) {
         // Some servers treat an underscore as a hyphen.
         CharSequence plain =
@@ -65,7 +75,6 @@ public final class DroppedHeaders {
         return HOP_BY_HOP.contains(plain) || RESERVED.contains(plain) || hasReservedPrefix(plain);
     }
 
-    /** Whether a header of this name is dropped from responses. */
     public static boolean isDroppedFromResponses(CharSequence name) {
         return HOP_BY_HOP.contains(name)
                 || REVEALING.contains(name)
@@ -80,7 +89,7 @@ public final class DroppedHeaders {
                 || first.equalsIgnoreCase("close")) {
             return Set.of();
         }
-        Set<String> names = ignoringCase();
+        Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         for (String value : headers.getAll(HttpHeaders.CONNECTION)) {
             for (String name : value.split(",")) {
                 names.add(name.trim());
@@ -103,9 +112,16 @@ public final class DroppedHeaders {
                 && AsciiString.regionMatches(name, true, 0, prefix, 0, prefix.length());
     }
 
-    private static Set<String> ignoringCase(String... names) {
-        Set<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        set.addAll(List.of(names));
-        return set;
+    private static void copyExcept(Predicate<CharSequence> isDropped, MultiMap from, MultiMap to) {
+        Set<String> connectionOnly = namedByConnection(from);
+        HeaderFields.each(
+                from,
+                (name, value) -> {
+                    if (!isDropped.test(name)
+                            && (connectionOnly.isEmpty()
+                                    || !connectionOnly.contains(name.toString()))) {
+                        to.add(name, value);
+                    }
+                });
     }
 }

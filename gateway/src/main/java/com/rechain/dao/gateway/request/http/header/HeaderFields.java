@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Iterates over received header fields without creating strings. */
-public final class HeaderFields {
+final class HeaderFields {
     private HeaderFields() {}
 
     /** Calls {@code action} with the name and value of each field, in order. */
-    public static void each(MultiMap headers, BiConsumer<CharSequence, CharSequence> action) {
+    static void each(MultiMap headers, BiConsumer<CharSequence, CharSequence> action) {
         if (headers instanceof HttpHeaders fields) {
             Iterator<Map.Entry<CharSequence, CharSequence>> all = fields.iteratorCharSequence();
             while (all.hasNext()) {
