@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The services of the platform, with their ports and schemas. */
 public enum ServiceName {
@@ -12,26 +13,18 @@ public enum ServiceName {
     VOTING_SERVICE("voting-service", 8130, 9130, Schema.VOTING),
     NOTIFICATION_SERVICE("notification-service", 8140, 9140, Schema.NOTIFICATIONS),
     MEDIA_SERVICE("media-service", 8150, 9150, Schema.MEDIA),
-    GATEWAY("gateway", 8080, 9000);
+    GATEWAY("gateway", 8080, 9000, null);
 
     private final String text;
     private final int httpPort;
     private final int managementPort;
     private final Optional<Schema> schema;
 
-    ServiceName(String text, int httpPort, int managementPort) {
-        this(text, httpPort, managementPort, Optional.empty());
-    }
-
-    ServiceName(String text, int httpPort, int managementPort, Schema schema) {
-        this(text, httpPort, managementPort, Optional.of(schema));
-    }
-
-    ServiceName(String text, int httpPort, int managementPort, Optional<Schema> schema) {
+    ServiceName(String text, int httpPort, int managementPort, @Nullable Schema schema) {
         this.text = text;
         this.httpPort = httpPort;
         this.managementPort = managementPort;
-        this.schema = schema;
+        this.schema = Optional.ofNullable(schema);
     }
 
     public static Optional<ServiceName> named(String text) {

@@ -42,7 +42,6 @@ public final class AnnouncementLease {
         olderVersionUntil = leaseEndNanos - LENGTH_NANOS;
     }
 
-    /** Whether this instance has the lease. */
     public boolean holds() {
         return leaseEndNanos - nanos.getAsLong() > 0;
     }
@@ -92,7 +91,6 @@ public final class AnnouncementLease {
         leaseEndNanos = sentAt + LENGTH_NANOS;
     }
 
-    /** Records a heartbeat of another instance. */
     public synchronized void recordHeartbeat(String instance, String peerService) {
         long now = nanos.getAsLong();
         Peer known = peers.get(instance);

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 public record InvalidationMessage(long version, String tag) {
     private static final Pattern VERSION = Pattern.compile("\\d{1,18}");
 
-    /** The message as text, which {@link #read} parses. */
     public String write() {
         return version + " " + tag;
     }

@@ -22,7 +22,7 @@ public final class MemberWatch {
     private final Consumer<String> invalidate;
     private final LongSupplier nanos;
     private volatile long lastPollNanos;
-    private Set<ChangedMembers.Change> listed = Set.of();
+    private Set<ChangedMembers.Change> lastPolled = Set.of();
 
     /**
      * @param nanos a clock like {@link System#nanoTime}
@@ -66,9 +66,9 @@ public final class MemberWatch {
             invalidate.accept(ALL);
         }
         members.changes().stream()
-                .filter(change -> !listed.contains(change))
+                .filter(change -> !lastPolled.contains(change))
                 .forEach(change -> invalidate.accept(tag(change.accountId().toString())));
-        listed = Set.copyOf(members.changes());
+        lastPolled = Set.copyOf(members.changes());
         lastPollNanos = askedAt - TimeUnit.MILLISECONDS.toNanos(members.ageMillis());
     }
 

@@ -42,7 +42,7 @@ public final class TokenBucket {
         return true;
     }
 
-    /** The nanoseconds until a token is available; 0 if one is now. */
+    /** The nanoseconds until a token is available; 0 if there is one. */
     public synchronized long delay(long now) {
         return Math.max(0, fullAt - now + nanosPerToken - refillNanos);
     }

@@ -33,7 +33,6 @@ public record Problem(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FieldError> errors,
         @JsonIgnore Map<String, Object> extensions,
         @JsonIgnore @Nullable Duration retryAfter) {
-    /** The media type of problem details. */
     public static final String MEDIA_TYPE = "application/problem+json";
 
     private static final Set<String> STANDARD_MEMBERS =
@@ -67,8 +66,7 @@ public record Problem(
     public Problem because(String field, String rule, String message) {
         List<FieldError> more = new ArrayList<>(errors);
         more.add(new FieldError(field, rule, message));
-        return new Problem(
-                type, title, status, detail, code, traceId, more, extensions, retryAfter);
+        return because(more);
     }
 
     /** This problem with {@code broken} as its {@code errors}, instead of those it had. */
@@ -99,7 +97,6 @@ public record Problem(
         return new Problem(type, title, status, detail, code, traceId, errors, extensions, delay);
     }
 
-    /** This problem with the id of the trace in which it occurred. */
     public Problem inTrace(@Nullable String traceId) {
         return new Problem(
                 type, title, status, detail, code, traceId, errors, extensions, retryAfter);
@@ -117,7 +114,6 @@ public record Problem(
         return extensions;
     }
 
-    /** The UTF-8 JSON of this problem. */
     public byte[] toJson() {
         return UncheckedJson.bytes(JSON, this);
     }

@@ -10,7 +10,6 @@ public interface ProblemType {
     /** The name of the enum constant. */
     String name();
 
-    /** The HTTP status of the response. */
     int status();
 
     /** One short sentence for people, the same for every occurrence. */

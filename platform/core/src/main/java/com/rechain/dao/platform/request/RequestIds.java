@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * one.
  */
 public final class RequestIds {
-    /** The header that carries the id, in requests and responses. */
     public static final String HEADER = "X-Request-Id";
 
     // Short and without special characters, so that it can be logged and sent back unchanged.

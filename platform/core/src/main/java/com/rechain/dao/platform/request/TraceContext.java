@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param flags {@code 01} if the trace is sampled, otherwise {@code 00}
  */
 public record TraceContext(String traceId, String spanId, String flags) {
-    /** The header that carries it. */
     public static final String HEADER = "traceparent";
 
     private static final Pattern FORM =
@@ -49,7 +48,6 @@ public record TraceContext(String traceId, String spanId, String flags) {
         return new TraceContext(randomHex(16), randomHex(8), UNSAMPLED);
     }
 
-    /** A child of this span. */
     public TraceContext child() {
         return new TraceContext(traceId, randomHex(8), flags);
     }

@@ -12,13 +12,11 @@ import java.util.UUID;
  *     not reveal the voter's ballot
  */
 public record BallotGrant(UUID proposalId, boolean resultOnly) implements LinkGrant {
-    /** The value of the claim {@code scope}. */
     public static final String SCOPE = "ballot";
 
     /** The value of {@code scope} once the vote is over. */
     public static final String RESULT_SCOPE = "result";
 
-    /** The claim that names the proposal. */
     public static final String PROPOSAL_CLAIM = "proposal";
 
     /** Allowed for every link: it signs file URLs, which needs the files' unguessable keys. */

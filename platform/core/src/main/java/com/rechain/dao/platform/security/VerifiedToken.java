@@ -17,10 +17,6 @@ public record VerifiedToken(
         Instant expiresAt,
         AccessScope scope,
         @Nullable LinkGrant grant) {
-    /** The token of a person. */
-    public VerifiedToken(UUID userId, String handle, UUID sessionId, Instant expiresAt) {
-        this(userId, handle, sessionId, expiresAt, AccessScope.ALL, null);
-    }
 
     /** Whether the holder of this token may send a request. */
     public boolean covers(String method, String path) {

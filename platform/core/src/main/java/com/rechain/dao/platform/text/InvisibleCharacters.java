@@ -43,7 +43,6 @@ final class InvisibleCharacters {
         return kept.toString();
     }
 
-    /** Whether {@code c} is invisible by itself. */
     static boolean isInvisible(int c) {
         return UCharacter.hasBinaryProperty(c, UProperty.DEFAULT_IGNORABLE_CODE_POINT)
                 || (c >= 0xFFF9 && c <= 0xFFFB);

@@ -13,12 +13,10 @@ import java.util.Optional;
  * @param lines whether line breaks and tabs are allowed
  */
 public record TextRule(int min, int max, boolean lines) {
-    /** For texts of one line, such as titles and names. */
     public static TextRule line(int min, int max) {
         return new TextRule(min, max, false);
     }
 
-    /** For texts of several lines. */
     public static TextRule lines(int min, int max) {
         return new TextRule(min, max, true);
     }

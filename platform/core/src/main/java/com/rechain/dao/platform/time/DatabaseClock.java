@@ -23,7 +23,7 @@ public class DatabaseClock extends Clock {
         offsetMicros = Math.clamp(offsetMicros, measuredMicros - error, measuredMicros + error);
     }
 
-    /** The difference between this machine's clock and the primary's, in microseconds. */
+    /** The primary's time minus this machine's. */
     public long offsetMicros() {
         return offsetMicros;
     }

@@ -39,7 +39,9 @@ class AccessTokenVerifierTest {
                                         UUID.fromString(TokenDraft.USER),
                                         "ada",
                                         UUID.fromString(TokenDraft.SESSION),
-                                        NOW.plusSeconds(600))));
+                                        NOW.plusSeconds(600),
+                                        AccessScope.ALL,
+                                        null)));
     }
 
     static Stream<Arguments> acceptedTokens() {

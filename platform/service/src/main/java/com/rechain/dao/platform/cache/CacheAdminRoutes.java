@@ -29,7 +29,6 @@ public class CacheAdminRoutes {
     private static final Logger AUDIT = Logger.getLogger("com.rechain.dao.audit");
     private static final int HOT_KEYS_SHOWN = 10;
     private static final String PATH = "/q/caches";
-    private static final String NAME = "name";
 
     private final CacheRegistry caches;
     private final CacheWarmer warmer;
@@ -92,15 +91,14 @@ public class CacheAdminRoutes {
 
     private void withCache(
             RoutingContext context, BiConsumer<RoutingContext, TieredCache<?, ?>> operation) {
-        String name = context.pathParam(NAME);
-        caches.find(name)
-                .ifPresentOrElse(
-                        cache -> operation.accept(context, cache),
-                        () ->
-                                refuse(
-                                        context,
-                                        PlatformProblem.NOT_FOUND.with(
-                                                "This service has no cache with that name.")));
+        TieredCache<?, ?> cache = caches.find(context.pathParam("name")).orElse(null);
+        if (cache == null) {
+            refuse(
+                    context,
+                    PlatformProblem.NOT_FOUND.with("This service has no cache with that name."));
+        } else {
+            operation.accept(context, cache);
+        }
     }
 
     private void purge(RoutingContext context, TieredCache<?, ?> cache) {

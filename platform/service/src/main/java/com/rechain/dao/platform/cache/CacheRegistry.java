@@ -146,7 +146,6 @@ public class CacheRegistry implements AnnouncementListener {
         return invalidationTimes.hadRecentStaleRead();
     }
 
-    /** All caches, by name. */
     List<TieredCache<?, ?>> all() {
         return List.copyOf(caches.values());
     }
@@ -199,7 +198,7 @@ public class CacheRegistry implements AnnouncementListener {
 
     /** Invalidates all entries of the cache {@code name}, in all instances. */
     void flush(String name) {
-        invalidate(Micros.of(clock.instant()), List.of(Tags.ofCache(name)));
+        purge(Tags.ofCache(name));
     }
 
     /** Invalidates all entries with {@code tag}, in all instances, although nothing has changed. */

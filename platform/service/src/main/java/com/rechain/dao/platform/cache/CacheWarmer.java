@@ -69,14 +69,12 @@ public class CacheWarmer {
                 .toList();
     }
 
-    /** The most-read keys of {@code cache}. */
     List<HotKey> hottest(TieredCache<?, ?> cache, int limit) {
         return limit == 0
                 ? List.of()
                 : hotKeys.mostRead(caches.redisKeys(), cache.spec().name(), limit);
     }
 
-    /** Starts warming {@code cache} in the background. */
     void warmLater(TieredCache<?, ?> cache) {
         if (cache.spec().warmed() > 0 && !timer.isShutdown()) {
             timer.execute(() -> warm(cache));

@@ -164,26 +164,13 @@ public final class TieredCache<K, V> {
         Versioned<Map<K, V>> loaded = loader.load(keys, minVersion);
         meters.loaded(startedAt);
         loaded.value()
-                .forEach((key, value) ->
-                        local.keep(
-                                key,
-                                new CacheEntry<>(
-                                        loaded.version(),
-                                        value,
-                                        spec.values().bytes().applyAsInt(value)),
-                                epoch));
+                .forEach((key, value) -> local.keep(key, entry(loaded.version(), value), epoch));
         return loaded.value();
     }
 
     /** Caches, in this process only, a value that the caller has already loaded. */
-    public void keep(K key, Versioned<V> known) {
-        local.keep(
-                key,
-                new CacheEntry<>(
-                        known.version(),
-                        known.value(),
-                        spec.values().bytes().applyAsInt(known.value())),
-                local.epoch());
+    public void keep(K key, Versioned<V> loaded) {
+        local.keep(key, entry(loaded.version(), loaded.value()), local.epoch());
     }
 
     public CacheSpec<K, V> spec() {
@@ -291,9 +278,12 @@ public final class TieredCache<K, V> {
         long startedAt = System.nanoTime();
         Versioned<Optional<V>> loaded = spec.loader().load(key, minVersion);
         meters.loaded(startedAt);
-        V value = loaded.value().orElse(null);
+        return entry(loaded.version(), loaded.value().orElse(null));
+    }
+
+    private CacheEntry<V> entry(long version, @Nullable V value) {
         int bytes = value == null ? 0 : spec.values().bytes().applyAsInt(value);
-        return new CacheEntry<>(loaded.version(), value, bytes);
+        return new CacheEntry<>(version, value, bytes);
     }
 
     private long now() {

@@ -10,7 +10,6 @@ import jakarta.ws.rs.core.Response;
 public final class Created {
     private Created() {}
 
-    /** A 201 response with {@code path} in the header {@code Location}, unchanged. */
     public static Response.ResponseBuilder at(String path) {
         return Response.status(Response.Status.CREATED).header(HttpHeaders.LOCATION, path);
     }

@@ -22,14 +22,12 @@ public final class CurrentTrace {
         MDC.put(REQUEST_ID, requestId);
     }
 
-    /** The current trace context, if one is set. */
     public static Optional<TraceContext> find() {
         return MDC.get(TRACEPARENT) instanceof String traceparent
                 ? TraceContext.parse(traceparent)
                 : Optional.empty();
     }
 
-    /** The id of the current request, if any. */
     public static Optional<String> requestId() {
         return MDC.get(REQUEST_ID) instanceof String requestId
                 ? Optional.of(requestId)

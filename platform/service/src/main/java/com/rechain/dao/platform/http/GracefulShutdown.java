@@ -65,7 +65,6 @@ public class GracefulShutdown implements MeterBinder {
         return stopping;
     }
 
-    /** The number of running requests. */
     int runningRequests() {
         return inFlight.getRegisteredParties() - (stopping ? 0 : 1);
     }

@@ -49,7 +49,6 @@ final class SchemaUse {
         return use;
     }
 
-    /** Whether any request or response uses the schema. */
     boolean isUsed(String name) {
         return inRequests.contains(name) || inResponses.contains(name);
     }
@@ -58,7 +57,6 @@ final class SchemaUse {
         return inRequests.contains(name);
     }
 
-    /** The response bodies that have a schema. */
     List<MediaType> responseBodies() {
         return responseBodies.stream().filter(body -> body.getSchema() != null).toList();
     }

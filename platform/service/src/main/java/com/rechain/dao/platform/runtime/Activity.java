@@ -18,7 +18,6 @@ public class Activity {
         quietAfterNanos = config.quietAfter().toNanos();
     }
 
-    /** Records a request or an event. */
     public void recordUse() {
         recordUseAt(System.nanoTime());
     }

@@ -46,7 +46,6 @@ public final class EndedSessions implements AutoCloseable {
         this.source = source;
     }
 
-    /** Starts refreshing. */
     public void start() {
         refresher.execute(this::refreshAndRepeat);
     }
@@ -71,7 +70,6 @@ public final class EndedSessions implements AutoCloseable {
         return loaded;
     }
 
-    /** Whether the session is known to have ended. */
     public boolean contains(UUID sessionId) {
         return ended.containsKey(sessionId);
     }

@@ -42,12 +42,6 @@ public final class EndedSessionsClient implements EndedSessionsSource {
     /**
      * @param userService supplies the URL of an instance for each request
      * @param secret the secret of internal calls
-     */
-    public EndedSessionsClient(Supplier<URI> userService, String secret) {
-        this(userService, secret, false);
-    }
-
-    /**
      * @param withMembers whether to ask for {@link ChangedMembers} too
      */
     public EndedSessionsClient(Supplier<URI> userService, String secret, boolean withMembers) {

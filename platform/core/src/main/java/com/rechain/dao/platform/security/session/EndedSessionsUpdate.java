@@ -18,7 +18,6 @@ public record EndedSessionsUpdate(
         sessions = List.copyOf(sessions);
     }
 
-    /** An update without changed memberships. */
     public EndedSessionsUpdate(Instant asOf, long keepSeconds, List<UUID> sessions) {
         this(asOf, keepSeconds, sessions, null);
     }

@@ -38,7 +38,7 @@ class EndedSessionsClientTest {
         server.createContext("/", this::answer);
         server.start();
         URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        client = new EndedSessionsClient(() -> address, "between us");
+        client = new EndedSessionsClient(() -> address, "between us", false);
     }
 
     @AfterEach

@@ -1,11 +1,10 @@
 package com.rechain.dao.platform.background.event;
 
-import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.agroal.api.AgroalDataSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Clock;
 
@@ -30,13 +29,10 @@ public class Inbox {
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public boolean markSeenIfNew(String consumer, Event event) {
-        try (Connection connection = primary.getConnection();
-                PreparedStatement insert = connection.prepareStatement(INSERT)) {
-            Columns.set(insert, 1, event.aggregateId());
-            insert.setString(2, consumer);
-            Columns.set(insert, 3, event.id());
-            Columns.set(insert, 4, clock.instant());
-            return insert.executeUpdate() == 1;
+        try (Connection connection = primary.getConnection()) {
+            Sql insert =
+                    Sql.of(INSERT).with(event.aggregateId(), consumer, event.id(), clock.instant());
+            return insert.update(connection) == 1;
         } catch (SQLException e) {
             throw new IllegalStateException("Failed to write to the inbox", e);
         }

@@ -88,13 +88,12 @@ public class DueWork {
         Instant now = clock.instant();
         List<String> names = new ArrayList<>();
         List<Sql> columns = new ArrayList<>();
-        tasks.forEach((task, queries) ->
-                queries.apply(now)
-                        .forEach(query -> {
-                            names.add(task);
-                            columns.add(
-                                    Sql.of("EXISTS (").add(query).add(") AS due_" + names.size()));
-                        }));
+        tasks.forEach((task, queries) -> {
+            for (Sql query : queries.apply(now)) {
+                names.add(task);
+                columns.add(Sql.of("EXISTS (").add(query).add(") AS due_" + names.size()));
+            }
+        });
         Sql probe = Sql.of("SELECT ").add(Sql.joined(columns, ", "));
         try {
             return primary.call(connection -> probe.first(connection, row -> idleTasks(row, names)))

@@ -34,7 +34,6 @@ public final class AddressGuard {
         record UnknownHost() implements HostLookup {}
     }
 
-    /** Looks up {@code host}, a name or an address. */
     public HostLookup find(String host) {
         try {
             InetAddress[] all = InetAddress.getAllByName(host);

@@ -28,8 +28,6 @@ import java.util.concurrent.TimeoutException;
  */
 public final class WebhookClient implements AutoCloseable {
     private static final int EXCERPT_BYTES = 200;
-    private static final int HTTPS = 443;
-    private static final int HTTP = 80;
 
     private final AddressGuard guard;
     private final Clock clock;
@@ -94,7 +92,7 @@ public final class WebhookClient implements AutoCloseable {
     /** Connects to the address that was checked, with the host name of the URL. */
     private RequestOptions options(URI uri, InetAddress address) {
         boolean tls = "https".equals(uri.getScheme());
-        int defaultPort = tls ? HTTPS : HTTP;
+        int defaultPort = tls ? 443 : 80;
         int port = uri.getPort() < 0 ? defaultPort : uri.getPort();
         String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
         return new RequestOptions()

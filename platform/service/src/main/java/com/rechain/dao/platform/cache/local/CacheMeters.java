@@ -22,7 +22,7 @@ public final class CacheMeters {
     private final Timer staleness;
     private final Counter remoteHits;
     private final Counter remoteMisses;
-    private final Counter warmed;
+    private final Counter warmedKeys;
 
     // Running totals, because a meter that is pushed as deltas has only its last interval.
     private final LongAdder hitCount = new LongAdder();
@@ -47,7 +47,7 @@ public final class CacheMeters {
         staleness = metrics.timer("dao.cache.staleness", CACHE, name, TIER, "process");
         remoteHits = metrics.counter("dao.cache.remote", CACHE, name, OUTCOME, "hit");
         remoteMisses = metrics.counter("dao.cache.remote", CACHE, name, OUTCOME, "miss");
-        warmed = metrics.counter("dao.cache.warmed", CACHE, name);
+        warmedKeys = metrics.counter("dao.cache.warmed", CACHE, name);
     }
 
     public void recordHit(long startNanos) {
@@ -75,10 +75,9 @@ public final class CacheMeters {
     }
 
     public void warmed() {
-        warmed.increment();
+        warmedKeys.increment();
     }
 
-    /** Records the age of an entry that was returned. */
     public void recordAge(long micros) {
         ages.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
     }
@@ -89,13 +88,13 @@ public final class CacheMeters {
     }
 
     public CacheStatistics.Reads reads() {
-        long loaded = loadCount.sum();
+        long count = loadCount.sum();
         return new CacheStatistics.Reads(
                 hitCount.sum(),
                 missCount.sum(),
                 remoteHitCount.sum(),
-                loaded,
-                loaded == 0 ? 0 : loadNanos.sum() / 1e6 / loaded,
+                count,
+                count == 0 ? 0 : loadNanos.sum() / 1e6 / count,
                 staleness.max(TimeUnit.MILLISECONDS));
     }
 }

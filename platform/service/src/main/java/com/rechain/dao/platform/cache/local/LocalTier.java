@@ -120,7 +120,6 @@ public final class LocalTier<K, V> {
         return entries;
     }
 
-    /** The size of all entries. */
     public long bytes() {
         return entries.policy().eviction().orElseThrow().weightedSize().orElse(0);
     }

@@ -175,7 +175,6 @@ public class RedisStore {
         return true;
     }
 
-    /** Sends the invalidations that Redis has not received yet. */
     public void sendUnsent() {
         unsent.sendAll(this::sendInvalidation);
     }

@@ -38,7 +38,6 @@ final class UnsentInvalidations {
         byTag.merge(tag, unsent, InvalidationCommand::later);
     }
 
-    /** Queues the recent invalidations again. */
     void repeatLatest() {
         latest.asMap().values().forEach(this::add);
     }

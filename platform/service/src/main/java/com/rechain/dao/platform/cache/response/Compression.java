@@ -13,7 +13,6 @@ import java.util.zip.GZIPOutputStream;
  * packet.
  */
 final class Compression {
-    /** Smaller responses are not compressed. */
     static final int MIN_BYTES = 1_024;
 
     // This quality is ten times as fast as the highest quality, for a tenth more bytes.

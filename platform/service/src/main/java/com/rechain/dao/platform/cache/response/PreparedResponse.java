@@ -31,7 +31,6 @@ public record PreparedResponse(
      */
     public static final Instant FOREVER = Instant.parse("9000-01-01T00:00:00Z");
 
-    /** Converts responses for Redis. */
     public static final Codec<PreparedResponse> CODEC =
             new Codec<>(PreparedResponse::toBytes, PreparedResponse::fromBytes);
 

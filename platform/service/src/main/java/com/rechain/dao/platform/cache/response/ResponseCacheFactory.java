@@ -26,7 +26,6 @@ public class ResponseCacheFactory {
         this.clock = clock;
     }
 
-    /** Creates the cache that {@code spec} declares. */
     public <K> ResponseCache<K> create(CacheSpec<K, PreparedResponse> spec) {
         return new ResponseCache<>(caches.create(spec), freshness, clock);
     }

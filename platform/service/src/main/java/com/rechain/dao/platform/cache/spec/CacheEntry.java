@@ -13,12 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param arrivedAt when it came into this process, by {@link System#nanoTime}
  */
 public record CacheEntry<V>(long version, @Nullable V value, int bytes, long arrivedAt) {
-    /** An entry that has just arrived. */
     public CacheEntry(long version, @Nullable V value, int bytes) {
         this(version, value, bytes, System.nanoTime());
     }
 
-    /** The value, or empty if there is nothing under this key. */
     public Optional<V> find() {
         return Optional.ofNullable(value);
     }

@@ -55,12 +55,10 @@ public record CacheSpec<K, V>(
      */
     public record Values<V>(String meaning, Optional<Codec<V>> codec, ToIntFunction<V> bytes) {}
 
-    /** Starts the declaration of a cache with this name. */
     public static <K, V> Builder<K, V> named(String name) {
         return new Builder<>(name);
     }
 
-    /** Whether all instances share the values through Redis. */
     public boolean isShared() {
         return values.codec().isPresent();
     }
@@ -189,7 +187,7 @@ public record CacheSpec<K, V>(
                     name,
                     Objects.requireNonNull(keys, "keyedBy"),
                     Objects.requireNonNull(values, "sharing or holding"),
-                    Objects.requireNonNull(ttl, "living"),
+                    Objects.requireNonNull(ttl, "expiringAfter"),
                     Objects.requireNonNullElse(negativeTtl, ttl),
                     maximumBytes,
                     Objects.requireNonNull(tags, "taggedBy"),

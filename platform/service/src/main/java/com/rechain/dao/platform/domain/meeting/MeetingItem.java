@@ -76,44 +76,28 @@ public record MeetingItem(
     }
 
     public MeetingItem withNote(String updated) {
-        return new MeetingItem(
-                id,
-                text,
-                original,
-                voting,
-                inNotice,
-                updated,
-                amendments,
-                votes,
-                number,
-                excluded,
-                withdrawn);
+        return with(updated, amendments, votes, withdrawn);
     }
 
     public MeetingItem withAmendments(List<MeetingAmendment> updated) {
-        return new MeetingItem(
-                id, text, original, voting, inNotice, note, updated, votes, number, excluded,
-                withdrawn);
+        return with(note, updated, votes, withdrawn);
     }
 
     public MeetingItem withVotes(List<MeetingVote> updated) {
-        return new MeetingItem(
-                id,
-                text,
-                original,
-                voting,
-                inNotice,
-                note,
-                amendments,
-                updated,
-                number,
-                excluded,
-                withdrawn);
+        return with(note, amendments, updated, withdrawn);
     }
 
     /** The item after these candidates have withdrawn too. */
     public MeetingItem withWithdrawn(List<String> names) {
         List<String> all = Stream.concat(withdrawn.stream(), names.stream()).distinct().toList();
+        return with(note, amendments, votes, all);
+    }
+
+    private MeetingItem with(
+            String note,
+            List<MeetingAmendment> amendments,
+            List<MeetingVote> votes,
+            List<String> withdrawn) {
         return new MeetingItem(
                 id,
                 text,
@@ -125,6 +109,6 @@ public record MeetingItem(
                 votes,
                 number,
                 excluded,
-                all);
+                withdrawn);
     }
 }

@@ -2,9 +2,7 @@ package com.rechain.dao.platform.domain.meeting;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.rechain.dao.platform.encoding.Digests;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -44,18 +42,13 @@ public record MeetingNotice(
                 details.startsAt(),
                 Objects.requireNonNull(meeting.noticedEndsAt()),
                 details.place(),
-                joining == null ? null : hash(joining),
+                joining == null ? null : Digests.sha256Hex(joining),
                 details.proxyLimit(),
                 details.paper(),
                 meeting.items().stream()
                         .filter(MeetingItem::inNotice)
                         .map(MeetingNotice::item)
                         .toList());
-    }
-
-    private static String hash(String text) {
-        return HexFormat.of()
-                .formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static NoticedItem item(MeetingItem item) {

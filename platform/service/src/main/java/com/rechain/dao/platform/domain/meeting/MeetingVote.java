@@ -81,6 +81,24 @@ public record MeetingVote(
     }
 
     public MeetingVote decided(String result, @Nullable MeetingMotion nextRound, List<String> won) {
+        return ended(result, nextRound, null, null, false, won);
+    }
+
+    public MeetingVote endedWithoutBallots(String result) {
+        return ended(result, null, null, null, true, List.of());
+    }
+
+    public MeetingVote canceled(UUID by, String reason) {
+        return ended(CANCELED, null, by, reason, false, List.of());
+    }
+
+    private MeetingVote ended(
+            String result,
+            @Nullable MeetingMotion nextRound,
+            @Nullable UUID by,
+            @Nullable String reason,
+            boolean withoutBallots,
+            List<String> won) {
         return new MeetingVote(
                 proposalId,
                 kind,
@@ -91,44 +109,10 @@ public record MeetingVote(
                 result,
                 nextRound,
                 declaration,
-                null,
-                null,
-                false,
-                won);
-    }
-
-    public MeetingVote endedWithoutBallots(String result) {
-        return new MeetingVote(
-                proposalId,
-                kind,
-                textHash,
-                openedAt,
-                heldAt,
-                excluded,
-                result,
-                null,
-                declaration,
-                null,
-                null,
-                true,
-                List.of());
-    }
-
-    public MeetingVote canceled(UUID by, String reason) {
-        return new MeetingVote(
-                proposalId,
-                kind,
-                textHash,
-                openedAt,
-                heldAt,
-                excluded,
-                CANCELED,
-                null,
-                declaration,
                 by,
                 reason,
-                false,
-                List.of());
+                withoutBallots,
+                won);
     }
 
     public MeetingVote withDeclaration(String text) {

@@ -45,7 +45,6 @@ public final class PersonalDataDocument {
         return reads.read(asOf, query).value();
     }
 
-    /** Adds one field. */
     public void value(String name, @Nullable Object value) throws IOException {
         out.writeFieldName(name);
         out.writePOJO(value);

@@ -50,7 +50,6 @@ public record PublishingFacts(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record RefusedChange(int index, String why) {}
 
-    /** The scale of the weight and of the amounts in the settings. */
     public WeightScale scale() {
         return new WeightScale(weightDecimals == null ? 0 : weightDecimals, weightUnit);
     }

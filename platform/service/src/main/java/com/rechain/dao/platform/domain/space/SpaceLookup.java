@@ -33,7 +33,6 @@ public sealed interface SpaceLookup {
             return closedReason != null;
         }
 
-        /** The scale of the space's weights. */
         public WeightScale scale() {
             return new WeightScale(Objects.requireNonNullElse(weightDecimals, 0), weightUnit);
         }

@@ -43,7 +43,6 @@ public interface TokenReadingsApi {
     @Path("/balance")
     Balance balance(BalanceQuestion question);
 
-    /** Maps an error response to its exception. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return switch (response.getStatus()) {

@@ -51,7 +51,6 @@ public interface AuditApi {
     ObjectNode letterCodes(
             @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId);
 
-    /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return ServiceErrors.exception(response);

@@ -105,7 +105,6 @@ public interface ElectorateApi {
     void keepInvitations(
             @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId);
 
-    /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return ServiceErrors.exception(response);

@@ -72,7 +72,6 @@ public interface PeopleApi {
     @Consumes(MediaType.APPLICATION_JSON)
     void reportInvitationMails(MailReportRequest request);
 
-    /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return ServiceErrors.exception(response);

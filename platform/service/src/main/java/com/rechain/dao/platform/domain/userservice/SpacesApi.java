@@ -70,7 +70,6 @@ public interface SpacesApi {
     @Consumes(MediaType.APPLICATION_JSON)
     FileUseView usedFiles(FileUseRequest request);
 
-    /** Maps an error response to the exception of its status. */
     @ClientExceptionMapper
     static RuntimeException refusal(Response response) {
         return ServiceErrors.exception(response);

@@ -101,7 +101,6 @@ public class UserServiceClient {
         return Optional.of(people.memberships(userId));
     }
 
-    /** Whether {@code userId} operates the platform at this moment. */
     @Bulkhead(MAX_CALLS)
     @Fallback(fallbackMethod = "unknownOperator")
     public OperatorLookup operator(UUID userId) {

@@ -42,7 +42,6 @@ public final class RuleAmounts {
         pointers = candidates.stream().filter(pointer -> isWeight(json, pointer)).toList();
     }
 
-    /** The amounts in voting rules. */
     public static RuleAmounts inRules(JsonNode rules) {
         return new RuleAmounts(rules, IN_RULES);
     }

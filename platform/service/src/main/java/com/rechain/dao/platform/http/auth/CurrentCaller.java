@@ -43,7 +43,6 @@ public class CurrentCaller {
         return find().orElseThrow(UnauthorizedException::new);
     }
 
-    /** The caller's id, or empty if the request has no valid access token. */
     public Optional<UUID> userId() {
         return find().map(Caller::userId);
     }

@@ -48,7 +48,6 @@ public enum TableFormat {
         return mediaType;
     }
 
-    /** The name of a file in this format. */
     public String fileName(String name) {
         return name + "." + extension;
     }

@@ -29,7 +29,6 @@ final class XlsxCells {
 
     private final StringBuilder xml = new StringBuilder();
 
-    /** The XML of a row. */
     byte[] row(@Nullable Object[] values) {
         xml.setLength(0);
         xml.append("<row>");

@@ -1,6 +1,5 @@
 package com.rechain.dao.platform.http.export;
 
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,6 +30,18 @@ final class XlsxParts {
             </styleSheet>\
             """;
 
+    private static final String SHEET = "<sheet name=\"%1$d\" sheetId=\"%1$d\" r:id=\"rId%1$d\"/>";
+    private static final String SHEET_RELATION =
+            """
+            <Relationship Id="rId%1$d" Target="worksheets/sheet%1$d.xml" \
+            Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet"/>\
+            """;
+    private static final String SHEET_TYPE =
+            """
+            <Override PartName="/xl/worksheets/sheet%d.xml" \
+            ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.worksheet+xml"/>\
+            """;
+
     private XlsxParts() {}
 
     static String workbook(int sheets) {
@@ -39,12 +50,7 @@ final class XlsxParts {
         xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships">\
         <sheets>%s</sheets></workbook>\
         """
-                .formatted(
-                        each(
-                                sheets,
-                                number ->
-                                        "<sheet name=\"%1$d\" sheetId=\"%1$d\" r:id=\"rId%1$d\"/>"
-                                                .formatted(number)));
+                .formatted(each(sheets, SHEET));
     }
 
     static String sheetRelations(int sheets) {
@@ -53,7 +59,7 @@ final class XlsxParts {
         <Relationship Id="styles" Target="styles.xml" \
         Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/styles"/></Relationships>\
         """
-                .formatted(each(sheets, XlsxParts::sheetRelation));
+                .formatted(each(sheets, SHEET_RELATION));
     }
 
     static String contentTypes(int sheets) {
@@ -65,26 +71,12 @@ final class XlsxParts {
         <Override PartName="/xl/workbook.xml" \
         ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sheet.main+xml"/>%s</Types>\
         """
-                .formatted(each(sheets, XlsxParts::sheetType));
+                .formatted(each(sheets, SHEET_TYPE));
     }
 
-    private static String sheetRelation(int number) {
-        return """
-        <Relationship Id="rId%1$d" Target="worksheets/sheet%1$d.xml" \
-        Type="http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet"/>\
-        """
-                .formatted(number);
-    }
-
-    private static String sheetType(int number) {
-        return """
-        <Override PartName="/xl/worksheets/sheet%d.xml" \
-        ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.worksheet+xml"/>\
-        """
-                .formatted(number);
-    }
-
-    private static String each(int sheets, IntFunction<String> part) {
-        return IntStream.rangeClosed(1, sheets).mapToObj(part).collect(Collectors.joining());
+    private static String each(int sheets, String template) {
+        return IntStream.rangeClosed(1, sheets)
+                .mapToObj(template::formatted)
+                .collect(Collectors.joining());
     }
 }

@@ -1,7 +1,8 @@
 package com.rechain.dao.platform.http.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.rechain.dao.platform.runtime.InternalConfig;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,6 @@ public final class InternalSecret {
         Optional<String> secret = config.secret().filter(text -> !text.isBlank());
         return offered != null
                 && secret.isPresent()
-                && MessageDigest.isEqual(bytes(secret.get()), bytes(offered));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+                && MessageDigest.isEqual(secret.get().getBytes(UTF_8), offered.getBytes(UTF_8));
     }
 }

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -14,6 +15,21 @@ import org.jspecify.annotations.Nullable;
 /** Explains how a JSON value of the wrong type has to be written. */
 final class ExpectedForm {
     private static final int MAX_QUOTED_LENGTH = 60;
+    private static final String WHOLE_NUMBER = "a whole number without quotes";
+    private static final Map<Class<?>, String> SIMPLE_TYPES =
+            Map.ofEntries(
+                    Map.entry(String.class, "text in quotes"),
+                    Map.entry(boolean.class, "true or false"),
+                    Map.entry(Boolean.class, "true or false"),
+                    Map.entry(UUID.class, "an id such as 01890a5d-ac96-774b-bcce-b302099a8057"),
+                    Map.entry(double.class, "a number"),
+                    Map.entry(Double.class, "a number"),
+                    Map.entry(BigDecimal.class, "a number"),
+                    Map.entry(int.class, WHOLE_NUMBER),
+                    Map.entry(Integer.class, WHOLE_NUMBER),
+                    Map.entry(long.class, WHOLE_NUMBER),
+                    Map.entry(Long.class, WHOLE_NUMBER),
+                    Map.entry(BigInteger.class, WHOLE_NUMBER));
 
     private ExpectedForm() {}
 
@@ -41,26 +57,9 @@ final class ExpectedForm {
         if (type.isArray() || Collection.class.isAssignableFrom(type)) {
             return Optional.of("a list in square brackets");
         }
-        return type.isRecord() ? Optional.of("an object in braces") : ofSimple(type);
-    }
-
-    private static Optional<String> ofSimple(Class<?> type) {
-        if (type == String.class) {
-            return Optional.of("text in quotes");
-        }
-        if (type == boolean.class || type == Boolean.class) {
-            return Optional.of("true or false");
-        }
-        if (type == UUID.class) {
-            return Optional.of("an id such as 01890a5d-ac96-774b-bcce-b302099a8057");
-        }
-        if (type == double.class || type == Double.class || type == BigDecimal.class) {
-            return Optional.of("a number");
-        }
-        boolean whole = type == int.class || type == long.class || type == BigInteger.class;
-        return whole || type == Integer.class || type == Long.class
-                ? Optional.of("a whole number without quotes")
-                : Optional.empty();
+        return type.isRecord()
+                ? Optional.of("an object in braces")
+                : Optional.ofNullable(SIMPLE_TYPES.get(type));
     }
 
     private static String insteadOf(@Nullable Object given) {

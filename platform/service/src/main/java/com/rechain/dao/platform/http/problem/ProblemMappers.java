@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
+import com.rechain.dao.platform.runtime.failure.Causes;
 import com.rechain.dao.platform.runtime.failure.RemoteFailure;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.runtime.measure.Timeouts;
@@ -136,8 +137,7 @@ public class ProblemMappers {
 
     /** Finds the problem in an exception that a transaction or an interceptor has wrapped. */
     private static Optional<Problem> known(Throwable e) {
-        int depth = 0;
-        for (Throwable cause = e; cause != null && depth < 20; cause = cause.getCause(), depth++) {
+        for (Throwable cause : Causes.of(e)) {
             if (cause instanceof ProblemException wrapped) {
                 return Optional.of(wrapped.problem());
             }

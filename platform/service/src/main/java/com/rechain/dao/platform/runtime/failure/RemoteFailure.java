@@ -9,7 +9,6 @@ import org.jboss.resteasy.reactive.ResteasyReactiveClientProblem;
  * ours.
  */
 public final class RemoteFailure {
-    private static final int MAX_CAUSE_DEPTH = 20;
 
     private RemoteFailure() {}
 
@@ -18,10 +17,7 @@ public final class RemoteFailure {
      * circuit breaker, or returns an unexpected answer.
      */
     public static boolean isCauseOf(Throwable failure) {
-        int depth = 0;
-        for (Throwable cause = failure;
-                cause != null && depth < MAX_CAUSE_DEPTH;
-                cause = cause.getCause(), depth++) {
+        for (Throwable cause : Causes.of(failure)) {
             if (cause instanceof ProcessingException
                     || cause instanceof FaultToleranceException
                     || cause instanceof ResteasyReactiveClientProblem) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.runtime.measure;
 
+import com.rechain.dao.platform.runtime.failure.Causes;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -51,15 +52,9 @@ enum QueryError {
         return state.startsWith("08") ? CONNECTION : state.startsWith("23") ? CONSTRAINT : OTHER;
     }
 
-    private static boolean isTimeout(@Nullable Throwable thrown) {
-        int depth = 0;
-        for (Throwable cause = thrown;
-                cause != null && depth < MAX_CAUSE_DEPTH;
-                cause = cause.getCause(), depth++) {
-            if (cause instanceof SocketTimeoutException) {
-                return true;
-            }
-        }
-        return false;
+    private static boolean isTimeout(Throwable thrown) {
+        return Causes.of(thrown).stream()
+                .limit(MAX_CAUSE_DEPTH)
+                .anyMatch(SocketTimeoutException.class::isInstance);
     }
 }

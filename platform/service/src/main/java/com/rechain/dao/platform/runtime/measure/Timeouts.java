@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.runtime.measure;
 
+import com.rechain.dao.platform.runtime.failure.Causes;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 @Startup
 @ApplicationScoped
 public class Timeouts {
-    private static final int MAX_CAUSE_DEPTH = 20;
     // The message of the connection pool; its exceptions have neither a state nor a code.
     private static final String NO_CONNECTION_IN_TIME = "cquisition timeout";
 
@@ -52,10 +52,7 @@ public class Timeouts {
 
     static @Nullable Missing missing(Throwable failure) {
         boolean sawSqlException = false;
-        int depth = 0;
-        for (Throwable cause = failure;
-                cause != null && depth < MAX_CAUSE_DEPTH;
-                cause = cause.getCause(), depth++) {
+        for (Throwable cause : Causes.of(failure)) {
             sawSqlException |= cause instanceof SQLException;
             if (cause instanceof SQLException && meansNoConnection(cause.getMessage())) {
                 return Missing.POOL;

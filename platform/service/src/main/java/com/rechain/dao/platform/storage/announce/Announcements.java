@@ -87,7 +87,6 @@ public class Announcements {
         return Channels.ofService(service);
     }
 
-    /** Whether messages are arriving. */
     public boolean isReceiving() {
         Subscription subscription = current;
         return subscription != null && subscription.isReceiving();

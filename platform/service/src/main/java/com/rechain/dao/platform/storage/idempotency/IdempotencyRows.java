@@ -42,7 +42,6 @@ public final class IdempotencyRows {
                 == 1;
     }
 
-    /** The stored response for the key of {@code request}. */
     public static Optional<StoredResponse> find(Connection connection, IdempotentRequest request)
             throws SQLException {
         return Sql.of(FIND)

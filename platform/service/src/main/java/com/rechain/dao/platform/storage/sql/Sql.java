@@ -104,7 +104,6 @@ public final class Sql {
         }
     }
 
-    /** The first row, if there is one. */
     public <T> Optional<T> first(Connection connection, SqlFunction<ResultSet, T> mapper)
             throws SQLException {
         try (PreparedStatement statement = prepare(connection);
@@ -148,7 +147,6 @@ public final class Sql {
         }
     }
 
-    /** The parts one after the other, with {@code separator} between them. */
     public static Sql joined(List<Sql> parts, String separator) {
         Sql all = Sql.of("");
         for (int i = 0; i < parts.size(); i++) {

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.storage.sql;
 
+import com.rechain.dao.platform.runtime.failure.Causes;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UniqueKey {
     private static final int DUPLICATE_ENTRY = 1062;
-    private static final int MAX_CAUSE_DEPTH = 20;
 
     // MySQL writes 'table.key', MariaDB 'key'.
     private static final Pattern NAME = Pattern.compile("for key '(?:[^'.]+\\.)?([^']+)'");
@@ -21,10 +21,7 @@ public final class UniqueKey {
 
     /** The name of the unique key that caused {@code failure}; empty if it has another cause. */
     public static Optional<String> violatedBy(@Nullable Throwable failure) {
-        int depth = 0;
-        for (Throwable cause = failure;
-                cause != null && depth < MAX_CAUSE_DEPTH;
-                cause = cause.getCause(), depth++) {
+        for (Throwable cause : Causes.of(failure)) {
             if (cause instanceof SQLException e && e.getErrorCode() == DUPLICATE_ENTRY) {
                 return nameIn(String.valueOf(e.getMessage()));
             }

@@ -29,10 +29,9 @@ public class OutboxRelay {
             OutboxConfig config,
             MeterRegistry metrics) {
         this.config = config;
-        RelayMetrics counts = new RelayMetrics(metrics);
         relays =
                 IntStream.range(0, config.relays())
-                        .mapToObj(part -> new ShardRelay(part, primary, sender, config, counts))
+                        .mapToObj(part -> new ShardRelay(part, primary, sender, config, metrics))
                         .toList();
         metrics.gauge("dao.outbox.oldest.age.seconds", relays, OutboxRelay::oldestAgeSeconds);
     }
@@ -57,7 +56,7 @@ public class OutboxRelay {
 
     /** Wakes the relays for events that this process has just committed. */
     void onCommit(List<OutboxMessage> messages) {
-        relays.forEach(relay -> relay.committed(messages));
+        relays.forEach(relay -> relay.onCommit(messages));
     }
 
     /** Makes the relays query the outbox table in their next round. */

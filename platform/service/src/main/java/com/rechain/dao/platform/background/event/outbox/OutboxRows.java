@@ -9,7 +9,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -108,29 +107,18 @@ public final class OutboxRows {
                 : List.of();
     }
 
-    /** Whether there are events in this part of the outbox. */
     static boolean any(Connection connection, int part, int parts) throws SQLException {
-        try (PreparedStatement select =
-                        connection.prepareStatement(ANY.formatted(laneCondition(part, parts)));
-                ResultSet row = select.executeQuery()) {
-            return row.next();
-        }
+        return Sql.of(ANY.formatted(laneCondition(part, parts)))
+                .first(connection, _ -> true)
+                .isPresent();
     }
 
     /** The oldest events in this part of the outbox. */
     static List<Waiting> oldest(Connection connection, int part, int parts, int limit)
             throws SQLException {
-        List<Waiting> rows = new ArrayList<>();
-        try (PreparedStatement select =
-                connection.prepareStatement(OLDEST.formatted(laneCondition(part, parts)))) {
-            select.setInt(1, limit);
-            try (ResultSet row = select.executeQuery()) {
-                while (row.next()) {
-                    rows.add(new Waiting(row.getLong(2), row.getInt(3), message(row)));
-                }
-            }
-        }
-        return rows;
+        return Sql.of(OLDEST.formatted(laneCondition(part, parts)))
+                .with(limit)
+                .list(connection, row -> new Waiting(row.getLong(2), row.getInt(3), message(row)));
     }
 
     /** The WHERE clause that selects a part's lanes; empty if there is only one part. */

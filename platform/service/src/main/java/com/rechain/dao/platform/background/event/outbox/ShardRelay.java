@@ -1,9 +1,11 @@
 package com.rechain.dao.platform.background.event.outbox;
 
+import com.rechain.dao.platform.storage.sql.Sql;
 import io.agroal.api.AgroalDataSource;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +45,8 @@ final class ShardRelay implements Runnable {
     private final AgroalDataSource primary;
     private final EventSender sender;
     private final OutboxConfig config;
-    private final RelayMetrics metrics;
+    private final Counter relayed;
+    private final Timer sending;
     private final Semaphore wakeUps = new Semaphore(0);
 
     private final BlockingQueue<OutboxMessage> ownMessages;
@@ -61,16 +64,17 @@ final class ShardRelay implements Runnable {
             AgroalDataSource primary,
             EventSender sender,
             OutboxConfig config,
-            RelayMetrics metrics) {
+            MeterRegistry metrics) {
         this.part = part;
         this.primary = primary;
         this.sender = sender;
         this.config = config;
-        this.metrics = metrics;
+        relayed = metrics.counter("dao.outbox.relayed");
+        sending = metrics.timer("dao.outbox.send");
         ownMessages = new ArrayBlockingQueue<>(config.batchSize());
     }
 
-    void committed(List<OutboxMessage> messages) {
+    void onCommit(List<OutboxMessage> messages) {
         if (config.relays() > 1 || !messages.stream().allMatch(ownMessages::offer)) {
             requestPoll();
         }
@@ -190,9 +194,12 @@ final class ShardRelay implements Runnable {
             throws SQLException, EventSender.NotSent, InterruptedException {
         oldestAgeSeconds = batch.isEmpty() ? 0 : ageSeconds(batch.getFirst().message());
         if (!batch.isEmpty()) {
-            metrics.send(sender, batch.stream().map(OutboxRows.Waiting::message).toList());
+            List<OutboxMessage> messages = batch.stream().map(OutboxRows.Waiting::message).toList();
+            Timer.Sample sample = Timer.start();
+            sender.send(messages);
+            sample.stop(sending);
             OutboxRows.delete(connection, batch);
-            metrics.relayed(batch.size());
+            relayed.increment(batch.size());
         }
     }
 
@@ -204,12 +211,7 @@ final class ShardRelay implements Runnable {
     }
 
     private boolean tryLockLease(Connection connection) throws SQLException {
-        try (PreparedStatement lease = connection.prepareStatement(LEASE)) {
-            lease.setInt(1, part);
-            try (ResultSet row = lease.executeQuery()) {
-                return row.next();
-            }
-        }
+        return Sql.of(LEASE).with(part).first(connection, _ -> true).isPresent();
     }
 
     private static double ageSeconds(OutboxMessage message) {

@@ -45,7 +45,6 @@ final class SharedWrites {
         return storeBatcher.ask(new Write(caller, micros));
     }
 
-    /** The last write of {@code caller}, according to Redis. */
     CompletableFuture<LastWrite> find(UUID caller) {
         return lookupBatcher.ask(caller);
     }

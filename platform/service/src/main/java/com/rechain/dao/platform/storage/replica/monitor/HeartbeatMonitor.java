@@ -2,6 +2,7 @@ package com.rechain.dao.platform.storage.replica.monitor;
 
 import com.rechain.dao.platform.runtime.Activity;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
+import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.time.DatabaseClock;
 import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,7 +13,6 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -179,19 +179,12 @@ public class HeartbeatMonitor {
 
     private void readReplica() {
         try (Connection connection = replica.getConnection()) {
-            long applied = readBeat(connection);
+            long applied = Sql.of(READ).first(connection, row -> row.getLong(1)).orElse(0L);
             state = new ReplicaState(true, applied, Math.max(0, lastBeatMicros - applied));
             checkedAt = System.nanoTime();
         } catch (SQLException e) {
             LOG.debugf("The replica does not answer; reads go to the primary: %s", e.getMessage());
             reportFailure();
-        }
-    }
-
-    private static long readBeat(Connection connection) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(READ);
-                ResultSet row = statement.executeQuery()) {
-            return row.next() ? row.getLong(1) : 0;
         }
     }
 }

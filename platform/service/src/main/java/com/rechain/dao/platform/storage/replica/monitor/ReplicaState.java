@@ -1,7 +1,7 @@
 package com.rechain.dao.platform.storage.replica.monitor;
 
+import com.rechain.dao.platform.time.Micros;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 
 /**
  * The state of the replica at the last check.
@@ -21,7 +21,7 @@ public record ReplicaState(boolean reachable, long beatMicros, long lagMicros) {
 
     /** Whether the replica has applied every commit before {@code instant}. */
     public boolean shows(Instant instant) {
-        return beatMicros > ChronoUnit.MICROS.between(Instant.EPOCH, instant);
+        return beatMicros > Micros.of(instant);
     }
 
     ReplicaState unreachable() {
