@@ -14,41 +14,11 @@ import java.util.function.Consumer;
 /** The ways to run the backing services of integration tests. */
 enum BackingKind {
     /** As child processes; needs only artifacts from Maven. */
-    EMBEDDED {
-        @Override
-        BackingServices start(Consumer<String> descriptionSink) {
-            return EmbeddedLauncher.start(descriptionSink);
-        }
-
-        @Override
-        BackingServices attach(String description) {
-            return EmbeddedLauncher.attach(description);
-        }
-    },
+    EMBEDDED,
     /** In containers with the images of production; needs Docker. */
-    CONTAINERS {
-        @Override
-        BackingServices start(Consumer<String> descriptionSink) {
-            return ContainerLauncher.start(descriptionSink);
-        }
-
-        @Override
-        BackingServices attach(String description) {
-            return ContainerLauncher.attach(description);
-        }
-    },
+    CONTAINERS,
     /** On a sharded database, through the vtgate at VITESS_URL. Only for the voting schema. */
-    VITESS {
-        @Override
-        BackingServices start(Consumer<String> descriptionSink) {
-            return VitessLauncher.start(descriptionSink);
-        }
-
-        @Override
-        BackingServices attach(String description) {
-            return VitessLauncher.attach(description);
-        }
-    };
+    VITESS;
 
     /** The kind that {@code -Ddao.backing} selects. The parent POM lists its values. */
     static BackingKind chosen() {
@@ -74,7 +44,19 @@ enum BackingKind {
     }
 
     /** Starts the services, and gives the callback a description for {@link #attach}. */
-    abstract BackingServices start(Consumer<String> descriptionSink);
+    BackingServices start(Consumer<String> descriptionSink) {
+        return switch (this) {
+            case EMBEDDED -> EmbeddedLauncher.start(descriptionSink);
+            case CONTAINERS -> ContainerLauncher.start(descriptionSink);
+            case VITESS -> VitessLauncher.start(descriptionSink);
+        };
+    }
 
-    abstract BackingServices attach(String description);
+    BackingServices attach(String description) {
+        return switch (this) {
+            case EMBEDDED -> EmbeddedLauncher.attach(description);
+            case CONTAINERS -> ContainerLauncher.attach(description);
+            case VITESS -> VitessLauncher.attach(description);
+        };
+    }
 }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
@@ -53,10 +54,7 @@ public final class OpenApiContract {
     private static String difference(Path file, String promised, String actual) {
         String[] before = promised.split("\n", -1);
         String[] after = actual.split("\n", -1);
-        int line = 0;
-        while (line < Math.min(before.length, after.length) && before[line].equals(after[line])) {
-            line++;
-        }
+        int line = Arrays.mismatch(before, after);
         return "%s differs from the document of the service. First difference in line %d: <%s> is now <%s>. Run the test with -Ddao.contracts.update=true and review the change."
                 .formatted(file, line + 1, at(before, line), at(after, line));
     }

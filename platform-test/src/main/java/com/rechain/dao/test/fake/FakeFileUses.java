@@ -15,7 +15,6 @@ public final class FakeFileUses {
         service.on("POST /internal/file-references", this::answer);
     }
 
-    /** Marks the file with this hash as in use. */
     public void add(String hash) {
         used.add(hash);
     }

@@ -88,7 +88,7 @@ public final class FakeInvitations {
         return switch (route) {
             case "contacts" -> "[" + String.join(",", contacts.values()) + "]";
             case "acceptances" -> acceptances();
-            default -> invitees();
+            default -> "[" + String.join(",", invitees) + "]";
         };
     }
 
@@ -104,10 +104,6 @@ public final class FakeInvitations {
                                 true,
                                 false,
                                 true));
-    }
-
-    private String invitees() {
-        return "[" + String.join(",", invitees) + "]";
     }
 
     private String acceptances() {

@@ -28,7 +28,6 @@ public final class FakeLinks {
         service.on("POST /internal/v1/invitation-mails", this::report);
     }
 
-    /** Sets the state of a link. */
     public void link(UUID linkId, String state) {
         links.put(
                 linkId.toString(),

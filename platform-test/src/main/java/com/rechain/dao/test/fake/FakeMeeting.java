@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.encoding.Digests;
 import com.rechain.dao.platform.encoding.UncheckedJson;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +74,6 @@ public final class FakeMeeting {
         return json;
     }
 
-    /** Increments the meeting's version. */
     public synchronized void markChanged() {
         long version = json.path("version").asLong() + 1;
         json.put("version", version).put("textVersion", version);
@@ -296,7 +293,7 @@ public final class FakeMeeting {
         String end = isPostal ? json.at("/details/endsAt").asText() : fromNow(Duration.ofHours(2));
         return wording.deepCopy()
                 .put("spaceId", json.path("spaceId").asText())
-                .put("bodyHash", hash(wording.path("body").asText()))
+                .put("bodyHash", Digests.sha256Hex(wording.path("body").asText()))
                 .put("publishedAt", now)
                 .put("startsAt", heldAt == null ? start : heldAt)
                 .put(
@@ -338,15 +335,12 @@ public final class FakeMeeting {
     private static JsonNode text(String title, String body, JsonNode choices) {
         ObjectNode text =
                 JSON.createObjectNode()
-                        .put("bodyHash", hash(body))
+                        .put("bodyHash", Digests.sha256Hex(body))
                         .<ObjectNode>set("choices", choices)
                         .put("title", title);
-        return text.put("hash", hash(text.toString())).put("body", body).without("bodyHash");
-    }
-
-    private static String hash(String text) {
-        return HexFormat.of()
-                .formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return text.put("hash", Digests.sha256Hex(text.toString()))
+                .put("body", body)
+                .without("bodyHash");
     }
 
     private static String fromNow(Duration offset) {

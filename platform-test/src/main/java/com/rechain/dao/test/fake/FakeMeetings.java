@@ -19,26 +19,7 @@ public final class FakeMeetings {
         service.on(
                 "GET /internal/v1/meetings/waiting-with-amounts",
                 request -> withAmounts.getOrDefault(request.query("spaceId", ""), List.of()));
-        service.on(
-                "GET /internal/v1/under-way",
-                request ->
-                        Map.of(
-                                "proposalIds",
-                                List.of(),
-                                "meetingIds",
-                                meetings.values().stream()
-                                        .map(FakeMeeting::json)
-                                        .filter(one ->
-                                                one.path("spaceId")
-                                                                .asText()
-                                                                .equals(
-                                                                        request.query(
-                                                                                "spaceId", ""))
-                                                        && one.path("state")
-                                                                .asText()
-                                                                .matches("NOTICED|ENDED"))
-                                        .map(one -> one.path("id").asText())
-                                        .toList()));
+        service.on("GET /internal/v1/under-way", this::underWay);
         on("GET", "", (meeting, _) -> meeting.json());
         on(
                 "GET",
@@ -87,6 +68,18 @@ public final class FakeMeetings {
     /** Adds a meeting that depends on the decimals of its space. */
     public void waitsWithAmounts(UUID spaceId, String title) {
         withAmounts.put(spaceId.toString(), List.of(title));
+    }
+
+    private Object underWay(FakeRequest request) {
+        String spaceId = request.query("spaceId", "");
+        List<String> ids =
+                meetings.values().stream()
+                        .map(FakeMeeting::json)
+                        .filter(one -> one.path("spaceId").asText().equals(spaceId))
+                        .filter(one -> one.path("state").asText().matches("NOTICED|ENDED"))
+                        .map(one -> one.path("id").asText())
+                        .toList();
+        return Map.of("proposalIds", List.of(), "meetingIds", ids);
     }
 
     private void on(String method, String path, BiFunction<FakeMeeting, JsonNode, Object> route) {

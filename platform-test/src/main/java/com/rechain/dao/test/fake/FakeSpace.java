@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A space of {@link FakeUserService} with its members, their roles and their weights over time. */
 public final class FakeSpace {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON = FakeService.JSON;
     private static final Instant FOUNDED_AT = Instant.parse("2020-01-01T00:00:00Z");
 
     private final UUID id;

@@ -5,7 +5,6 @@ import com.rechain.dao.platform.encoding.Digests;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -54,12 +53,12 @@ public final class FakeToken {
     FakeToken() {}
 
     public static String anAddress() {
-        return "0x" + HexFormat.of().formatHex(sha256(UUID.randomUUID().toString()), 0, 20);
+        return "0x" + HexFormat.of().formatHex(Digests.sha256(UUID.randomUUID().toString()), 0, 20);
     }
 
     /** The id of a wallet's account. */
     public static UUID idOf(String address) {
-        ByteBuffer hash = ByteBuffer.wrap(sha256("eip155:" + CHAIN_ID + ":" + address));
+        ByteBuffer hash = ByteBuffer.wrap(Digests.sha256("eip155:" + CHAIN_ID + ":" + address));
         return new UUID(
                 (hash.getLong() & ~0xF000L) | 0x8000L,
                 (hash.getLong() & (-1L >>> 2)) | Long.MIN_VALUE);
@@ -224,9 +223,5 @@ public final class FakeToken {
     private Entry entry(String address) {
         String weight = balanceOf(address).divide(WHOLE).toString();
         return new Entry(idOf(address).toString(), address, weight, delegates.get(address));
-    }
-
-    private static byte[] sha256(String text) {
-        return Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,11 +1,10 @@
 package com.rechain.dao.test.folder;
 
+import com.rechain.dao.devstack.launch.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +27,7 @@ public final class RunFolder {
             return;
         }
         try (Stream<Path> folders = Files.list(target)) {
-            List<Path> stale = folders.filter(RunFolder::stale).toList();
-            for (Path folder : stale) {
-                delete(folder);
-            }
+            folders.filter(RunFolder::stale).toList().forEach(Folders::delete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -41,13 +37,5 @@ public final class RunFolder {
         String name = folder.getFileName().toString();
         return name.matches(PREFIX + "\\d+")
                 && ProcessHandle.of(Long.parseLong(name.substring(PREFIX.length()))).isEmpty();
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> tree = Files.walk(folder)) {
-            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }

@@ -17,7 +17,6 @@ public final class TestTokens {
 
     private TestTokens() {}
 
-    /** A valid token. */
     public static String of(UUID userId, String handle) {
         return draft(userId, handle).signed();
     }

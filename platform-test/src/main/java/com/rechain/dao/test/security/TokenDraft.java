@@ -1,7 +1,7 @@
 package com.rechain.dao.test.security;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.rechain.dao.platform.encoding.UncheckedJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,7 +67,9 @@ public record TokenDraft(Map<String, Object> headers, Map<String, Object> claims
     }
 
     private String content() {
-        return base64Url(json(headers)) + "." + base64Url(json(claims));
+        return base64Url(UncheckedJson.bytes(JSON, headers))
+                + "."
+                + base64Url(UncheckedJson.bytes(JSON, claims));
     }
 
     private static Map<String, Object> changed(
@@ -79,14 +81,6 @@ public record TokenDraft(Map<String, Object> headers, Map<String, Object> claims
             after.put(name, value);
         }
         return after;
-    }
-
-    private static byte[] json(Map<String, Object> content) {
-        try {
-            return JSON.writeValueAsBytes(content);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private static String base64Url(byte[] bytes) {

@@ -25,7 +25,6 @@ public final class StatementLog implements StatementListener {
 
     private static final Set<String> KNOWN = ConcurrentHashMap.newKeySet();
 
-    /** Deletes the file of an earlier run. */
     public static void clear() {
         try {
             Files.deleteIfExists(FILE);
@@ -38,16 +37,17 @@ public final class StatementLog implements StatementListener {
     public <T extends Resultset> @Nullable T preProcess(Supplier<String> sql, Query query) {
         for (String text : StatementText.all(sql.get())) {
             if (System.getProperty(PAUSED) == null && KNOWN.add(StatementText.shape(text))) {
-                keep(text);
+                appendLine(FILE, text);
             }
         }
         return null;
     }
 
-    private static synchronized void keep(String statement) {
+    static synchronized void appendLine(Path file, String statement) {
         try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
             Files.writeString(
-                    FILE,
+                    file,
                     StatementText.line(statement) + "\n",
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);

@@ -21,7 +21,6 @@ final class StatementText {
         return sql;
     }
 
-    /** All statements in {@code sql}. */
     static List<String> all(@Nullable String sql) {
         List<String> statements = new ArrayList<>();
         for (String rest = sql == null ? "" : sql; !rest.isBlank(); ) {

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -44,7 +43,7 @@ public final class StatementsAbout {
         }
         byte[] id = Ids.toBytes(UUID.fromString(wanted));
         if (Arrays.stream(parameters).anyMatch(parameter -> isId(parameter, id))) {
-            keep(StatementText.line(sql));
+            StatementLog.appendLine(FILE, sql);
         }
     }
 
@@ -52,15 +51,5 @@ public final class StatementsAbout {
         return !parameter.isNull()
                 && parameter.getValue() instanceof byte[] bytes
                 && Arrays.equals(bytes, id);
-    }
-
-    private static synchronized void keep(String statement) {
-        try {
-            Files.createDirectories(FILE.toAbsolutePath().getParent());
-            Files.writeString(
-                    FILE, statement + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

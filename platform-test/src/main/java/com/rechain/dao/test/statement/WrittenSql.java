@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * SQL text in compiled code, whether it was ever issued or not: a whole statement, or a part that
@@ -96,16 +97,9 @@ public record WrittenSql(String site, String text) {
     }
 
     private static Stream<String> texts(Path file) throws IOException {
-        List<String> texts = new ArrayList<>();
-        ClassFile.of()
-                .parse(file)
-                .constantPool()
-                .forEach(entry -> {
-                    if (entry instanceof StringEntry string) {
-                        texts.add(string.stringValue());
-                    }
-                });
-        return texts.stream();
+        return StreamSupport.stream(ClassFile.of().parse(file).constantPool().spliterator(), false)
+                .filter(StringEntry.class::isInstance)
+                .map(entry -> ((StringEntry) entry).stringValue());
     }
 
     private static String onOneLine(String text) {
