@@ -28,7 +28,6 @@ public final class Secrets {
         this.file = file;
     }
 
-    /** The secrets stored in a folder. */
     public static Secrets in(Path folder) {
         return new Secrets(folder.resolve(FILE_NAME));
     }

@@ -58,7 +58,6 @@ public final class JarFiles {
                         .formatted(program, names, others, remedy));
     }
 
-    /** The files of a class path. */
     public static List<Path> of(String classPath) {
         return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
     }

@@ -111,7 +111,6 @@ final class LocalStack implements AutoCloseable {
         fleet.awaitReady();
     }
 
-    /** All processes of the platform. */
     ProcessGroup processes() {
         return processes;
     }

@@ -14,9 +14,6 @@ final class WelcomeMessage {
     private final String url;
     private final Console console;
 
-    /**
-     * @param url the gateway's URL
-     */
     WelcomeMessage(String url, Console console) {
         // Browsers accept passkeys only for host names, not for IP addresses.
         this.url = url.replace("127.0.0.1", "localhost");

@@ -25,7 +25,6 @@ public record Reply(String request, int status, HttpHeaders headers, String body
         return this;
     }
 
-    /** The body read as JSON. */
     public JsonNode json() {
         try {
             return JSON.readTree(body);

@@ -31,7 +31,6 @@ public record SignedIn(UUID id, String handle, String accessToken, ApiClient api
         return signIn(anonymous, email, password);
     }
 
-    /** Signs in with an email address and a password. */
     public static SignedIn signIn(ApiClient anonymous, String email, String password) {
         Reply reply =
                 anonymous

@@ -90,7 +90,6 @@ final class DemoCommunity {
                 .toList();
     }
 
-    /** The ballots that the members cast on a proposal. */
     List<Ballot> ballots(ProposalScript proposal) {
         return Turnout.of(people.script(), script, proposal);
     }

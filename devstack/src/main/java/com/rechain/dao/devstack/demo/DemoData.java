@@ -21,7 +21,8 @@ public final class DemoData {
 
     public DemoData(DemoScript script, URI gateway, Clock clock) {
         this.script = script;
-        // With retries, because services that have just started may refuse some requests.
+        // Retries, because services that have just started may refuse some requests. The client
+        // then sends an idempotency key with each write.
         this.people = new DemoPeople(script, ApiClient.of(gateway).withAttempts(5), clock);
         this.clock = clock;
     }
@@ -59,7 +60,6 @@ public final class DemoData {
         }
     }
 
-    /** The slugs of the demo's spaces. */
     public List<String> slugs() {
         return script.spaces().stream().map(SpaceScript::slug).toList();
     }

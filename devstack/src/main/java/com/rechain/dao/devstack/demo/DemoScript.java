@@ -58,7 +58,6 @@ public record DemoScript(
         }
     }
 
-    /** The mail address of the person with this handle. */
     public static String email(String handle) {
         return handle + "@example.org";
     }

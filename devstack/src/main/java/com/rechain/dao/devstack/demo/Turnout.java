@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which members of a space cast the ballots of a proposal. The script names some voters.
- * The others rotate, so that different people vote on each proposal. Members who have delegated do
- * not vote.
+ * Decides which members of a demo space cast the ballots on a proposal. The script names some
+ * voters. The others rotate, so that different people vote on each proposal. Members who have
+ * delegated do not vote.
  */
 public final class Turnout {
     /** How many members the rotation advances with each proposal. */

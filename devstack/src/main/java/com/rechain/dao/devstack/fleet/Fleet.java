@@ -65,7 +65,6 @@ public final class Fleet implements AutoCloseable {
         of(service).forEach(instance -> instance.server().start());
     }
 
-    /** Waits until all instances are ready. */
     public void awaitReady() {
         instances.forEach(instance -> instance.server().awaitReady(READY_LIMIT));
     }

@@ -77,7 +77,6 @@ public record FleetSettings(
         return new FleetSettings(root, state, ports, changed, extras, aot, imageTag);
     }
 
-    /** Adds an environment variable for the instances of a service. */
     public FleetSettings withVariable(ServiceName service, String name, String value) {
         Map<ServiceName, Map<String, String>> changed = new EnumMap<>(ServiceName.class);
         changed.putAll(extras);
@@ -121,7 +120,6 @@ public record FleetSettings(
                 root.toAbsolutePath().resolve(folder).toString());
     }
 
-    /** Adds an option for the JVMs of a service. */
     public FleetSettings withJvmOption(ServiceName service, String option) {
         String before = variablesOf(service).getOrDefault(JVM_OPTIONS, "");
         return withVariable(service, JVM_OPTIONS, (before + " " + option).strip());

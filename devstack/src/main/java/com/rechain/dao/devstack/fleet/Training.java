@@ -2,7 +2,10 @@ package com.rechain.dao.devstack.fleet;
 
 import java.nio.file.Path;
 
-/** How an AOT cache was made. Each kind has its folder, so that one does not replace the other. */
+/**
+ * The kind of training run that made an AOT cache. Each kind has its own folder, so that one does
+ * not replace the other.
+ */
 public enum Training {
     /** A minute of traffic: the cache has the classes, and which methods are hot. */
     FULL(".dao/aot"),

@@ -15,7 +15,6 @@ public class LaunchException extends RuntimeException {
         super(sentence, cause);
     }
 
-    /** The sentence to show. */
     public String sentence() {
         return String.valueOf(getMessage());
     }

@@ -13,7 +13,6 @@ public record MailPorts(int smtp, int page) {
         return new MailPorts(ports[0], ports[1]);
     }
 
-    /** The URL of the page that shows the mails. */
     public String pageUrl() {
         return "http://127.0.0.1:" + page;
     }

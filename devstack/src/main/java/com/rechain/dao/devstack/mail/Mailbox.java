@@ -14,15 +14,12 @@ final class Mailbox {
     private long bytes;
     private int received;
 
-    /**
-     * @param maxBytes how many bytes of mail are kept; the newest mail is always kept
-     */
+    /** @param maxBytes the size limit; the newest mail is kept even if it is larger */
     Mailbox(long maxBytes, Clock clock) {
         this.maxBytes = maxBytes;
         this.clock = clock;
     }
 
-    /** Adds a mail as it came over SMTP. */
     synchronized void add(byte[] data) {
         received++;
         newestFirst.addFirst(CaughtMail.parse(received, clock.instant(), data));

@@ -20,7 +20,6 @@ public record LogFile(Path path, long begin) {
     private static final int TAIL_BYTES = 64 * 1024;
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. \\d+ more).*");
 
-    /** The whole log. */
     public LogFile(Path path) {
         this(path, 0);
     }

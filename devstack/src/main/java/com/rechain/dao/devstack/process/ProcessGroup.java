@@ -9,9 +9,6 @@ import java.util.function.Supplier;
 public final class ProcessGroup {
     private final CompletableFuture<ChildProcess> firstExit;
 
-    /**
-     * @param processes the processes to watch; they need not be running yet
-     */
     public ProcessGroup(Collection<ChildProcess> processes) {
         firstExit =
                 CompletableFuture.anyOf(

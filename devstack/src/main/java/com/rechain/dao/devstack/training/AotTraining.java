@@ -76,7 +76,6 @@ public final class AotTraining {
                 (service, cache) -> move(cache, folder.resolve(service.text() + ".aot")));
     }
 
-    /** Creates the caches of all services. */
     public void run(Duration traffic, Progress progress) {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-training"));
         try {

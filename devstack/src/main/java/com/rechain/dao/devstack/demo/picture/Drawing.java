@@ -46,7 +46,6 @@ public enum Drawing {
         return name().toLowerCase(Locale.ROOT).replace('_', '-') + ".png";
     }
 
-    /** Draws the picture, and returns it as a PNG file. */
     public byte[] png() {
         return png(width, height, painter);
     }

@@ -86,7 +86,10 @@ public final class BallotBox {
         return decide(electorate, null);
     }
 
-    /** Computes the result including paper ballots. Throws if the system needs whole ballots. */
+    /**
+     * Computes the result including paper ballots. Throws if totals are not enough for the voting
+     * system, as with rankings.
+     */
     public VoteResult result(Electorate electorate, PaperTotals paper) {
         return decide(electorate, paper.sums);
     }

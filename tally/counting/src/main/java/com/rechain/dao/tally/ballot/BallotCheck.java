@@ -2,7 +2,7 @@ package com.rechain.dao.tally.ballot;
 
 import com.rechain.dao.tally.json.Fault;
 
-/** The result of checking a ballot by the rules of its voting system. */
+/** The result of validating a ballot: either its parsed choice, or the rule that it breaks. */
 public sealed interface BallotCheck {
 
     record Valid(Choice choice) implements BallotCheck {}

@@ -2,10 +2,7 @@ package com.rechain.dao.tally.ballot;
 
 import java.math.BigInteger;
 
-/**
- * How many ballots there are, and how much weight they have together. The difference of two counts
- * can be negative.
- */
+/** A number of ballots and their total weight. Both are negative when ballots are removed. */
 public record Count(BigInteger weight, long ballots) {
 
     public static final Count ZERO = new Count(BigInteger.ZERO, 0);

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * A tally with one counter per distinct choice, for systems that need whole ballots, such as
- * rankings. A million ballots need only as many counters as there are different choices.
+ * A tally with one counter per distinct choice ("pattern"), for systems that need whole ballots,
+ * such as rankings. A million ballots need only as many counters as there are different choices.
  */
 public final class PatternTally implements Tally {
 

@@ -4,9 +4,9 @@ import java.math.BigInteger;
 import java.util.Map;
 
 /**
- * The sum of ballots. Additions and removals are exact and can happen in any order, so any number
- * of writers gets the same tally. A service can store {@link #counters()} and add them up again.
- *
+ * The running count of a vote's ballots. Additions and removals are exact and can happen in any
+ * order, so any number of writers gets the same tally. A service can store {@link #counters()} and
+ * add them up again.
  * <p>Not safe for use by several threads.
  */
 public sealed interface Tally permits OptionTally, PatternTally, WeightedPatternTally {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A constant with a stable code in JSON; by default its own name. */
+/** An enum constant with a stable code in JSON; by default the code is its name. */
 public interface Coded {
 
     String name();

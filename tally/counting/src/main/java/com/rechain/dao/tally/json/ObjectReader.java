@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Reads the fields of a JSON object, and collects all faults with their places. A missing or wrong
- * field is returned as empty.
+ * Reads the fields of a JSON object, and collects all validation errors ("faults") with their
+ * paths. A missing or wrong field is returned as empty.
  */
 public final class ObjectReader {
 

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The totals of anonymous paper ballots or raised hands, in the smallest unit of weight.
- *
+ * The totals that tellers have counted from anonymous paper ballots or raised hands (an "urn"), in
+ * the smallest unit of weight.
  * @param totals one for each option
  * @param blank the weight of blank and spoiled ballots, which counts as cast and abstaining
  */
@@ -33,7 +33,7 @@ public record Urn(List<BigInteger> totals, BigInteger blank) {
         totals = List.copyOf(totals);
     }
 
-    /** Whether totals are enough to decide a vote. */
+    /** Whether the voting system can decide from totals alone, and so allows an urn. */
     public static boolean isPossible(Rules rules) {
         return VotingSystem.of(rules.system()) instanceof SecretSystem;
     }

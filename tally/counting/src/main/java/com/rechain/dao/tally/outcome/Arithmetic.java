@@ -13,12 +13,12 @@ import com.rechain.dao.tally.rules.VetoRule;
 import java.math.BigInteger;
 
 /**
- * A comparison with a threshold, with all its numbers: {@code measured × denominator (> or ≥) whole
- * × numerator}. Both sides are whole numbers, so nothing is rounded, and anyone can check it by
- * hand. If the measure is a fraction, its denominator goes to the right side.
- *
- * @param base what was measured
- * @param whole what the share is taken of; for a fixed amount, the amount itself
+ * One threshold check, such as that of the quorum, with all its numbers: {@code measured ×
+ * denominator (> or ≥) whole × numerator}. Both sides are whole numbers, so nothing is rounded, and
+ * anyone can check it by hand. If the measure is a fraction, its denominator goes to the right
+ * side.
+ * @param base the name of the measured quantity, such as {@code CAST}
+ * @param whole the total of which the share is required; for a fixed amount, the amount itself
  */
 public record Arithmetic(
         String base, Rational measured, BigInteger whole, Fraction share, Comparison comparison) {

@@ -5,7 +5,10 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
-/** The eligible voters and candidates. Start with an {@link Eligible}, and add the rest. */
+/**
+ * The size of a vote's electorate, with optional adjustments: attendance, proxy ballots and
+ * withdrawn candidates. Create an {@link Eligible}, and add these with the {@code with…} methods.
+ */
 public sealed interface Eligibility permits Eligible, AdjustedEligibility {
     /** The weight of all voters together. */
     BigInteger weight();

@@ -3,10 +3,9 @@ package com.rechain.dao.tally.outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision, and whether it was made without the totals.
- *
+ * A vote's {@link Decision}, plus whether it was made without decrypting the totals.
  * @param sealed why the totals of a secret vote were never decrypted, so that all scores are zero;
- *     null if they are known
+ * null if they are known
  */
 public record Ruling(Decision decision, @Nullable Sealed sealed) {
 

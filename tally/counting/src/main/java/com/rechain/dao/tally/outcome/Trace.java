@@ -8,7 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How the scores were calculated from the ballots, if they are more than sums. */
+/**
+ * The intermediate steps of a count, such as runoff rounds or pairwise comparisons. They explain
+ * how the scores follow from the ballots.
+ */
 public sealed interface Trace {
 
     Trace NONE = new Summed();

@@ -21,7 +21,7 @@ public final class Apportionment {
 
     private Apportionment() {}
 
-    /** A part's rounding remainder, and the hash ({@code lot}) that orders equal remainders. */
+    /** A delegate's rounding remainder, and the hash that breaks ties between equal remainders. */
     private record Claim(int index, BigInteger remainder, byte[] lot) {
         private static final Comparator<Claim> ORDER =
                 Comparator.comparing(Claim::remainder)

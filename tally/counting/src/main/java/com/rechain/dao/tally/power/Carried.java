@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Calculates the weight that each ballot carries: the voter's own weight, and the delegated weight
+ * Calculates the weight that each ballot carries: the voter's own weight plus the delegated weight
  * that reaches the voter. If the owner or an earlier delegate on the path votes, that vote takes
  * the weight back. So each part of a weight is counted once, for the first voter on its path.
  */

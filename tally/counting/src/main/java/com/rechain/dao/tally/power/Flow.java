@@ -61,7 +61,6 @@ public record Flow(UUID ownerId, List<Hop> path, BigInteger amount) {
         return new Flow(ownerId, path, less);
     }
 
-    /** The path as JSON. */
     public ArrayNode pathJson() {
         ArrayNode hops = JsonNodeFactory.instance.arrayNode();
         for (Hop hop : path) {

@@ -2,7 +2,7 @@ package com.rechain.dao.tally.power;
 
 import java.util.UUID;
 
-/** A delegate on the path of a weight, and the delegation that led there. */
+/** One step on the path of delegated weight: the delegate, and the delegation that led there. */
 public record Hop(UUID delegateId, Scope scope, int basisPoints) {
 
     static Hop by(Delegation delegation) {

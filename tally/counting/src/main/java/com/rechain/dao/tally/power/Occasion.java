@@ -10,11 +10,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the delegations that apply to a proposal. For each delegator, only those of the narrowest
- * scope apply: proposal before topic before space before everything, as in {@code LiquidFeedback}
- * and Snapshot's overriding strategy. Among several topics, the proposal's first matching label
- * wins.
- *
+ * A proposal's id and labels, which select the delegations that apply to it. For each delegator,
+ * only those of the narrowest scope apply: proposal before topic before space before everything, as
+ * in {@code LiquidFeedback} and Snapshot's overriding strategy. Among several topics, the
+ * proposal's first matching label wins.
  * @param proposalId null for any proposal with these labels
  */
 public record Occasion(@Nullable UUID proposalId, List<String> labels) {

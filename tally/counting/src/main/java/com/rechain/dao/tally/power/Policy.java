@@ -7,8 +7,7 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far delegated weight can be passed on in a vote, and how much one delegate can receive.
- *
+ * A vote's delegation limits: the longest chain, and the most weight per delegate.
  * @param depth how many times weight can be passed on; 0 for no delegation
  * @param cap the most that a delegate can receive; null for no limit
  */

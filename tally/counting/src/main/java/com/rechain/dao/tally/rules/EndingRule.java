@@ -41,7 +41,6 @@ public record EndingRule(
                         new EndingRule(extension.get(), superQuorum.orElse(null), early.get()));
     }
 
-    /** Whether the vote can end early. */
     public boolean mayEndEarly() {
         return early || superQuorum != null;
     }

@@ -8,10 +8,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of a voting system for one vote. */
+/**
+ * The settings that are specific to one voting system, such as the seats of an election. Each
+ * system that has settings has its own record here.
+ */
 public sealed interface Method {
 
-    /** The treatment of a ballot with an unusual ranking. */
+    /** How to count a ranking that has several options at one rank, or one option twice. */
     enum Handling implements Coded {
         /** It is refused. */
         INVALID,
@@ -72,7 +75,7 @@ public sealed interface Method {
         HARE
     }
 
-    /** The next step if an option costs more than is left. */
+    /** What a budget vote does when an option costs more than the remaining budget. */
     enum Misfit implements Coded {
         /** Nothing more is funded. */
         STOP,
@@ -88,8 +91,7 @@ public sealed interface Method {
     }
 
     /**
-     * Approval.
-     *
+     * The settings of approval voting.
      * @param none whether a ballot can approve of nothing
      */
     record Approving(boolean none) implements Method {}
@@ -105,24 +107,21 @@ public sealed interface Method {
             implements Method {}
 
     /**
-     * Quadratic.
-     *
+     * The settings of quadratic voting, which adds up square roots.
      * @param normalised whether scores are scaled so that they add up to the weight cast
      */
     record Roots(boolean normalised) implements Method {}
 
     /**
-     * Score.
-     *
-     * @param most the points that one option can get
+     * The settings of score voting.
+     * @param most the most points that one option can get
      */
     record Scoring(long most) implements Method {
         public static final long LIMIT = 1_000_000;
     }
 
     /**
-     * Borda.
-     *
+     * The settings of the Borda count, which gives points by position.
      * @param partial whether ballots can leave options out
      * @param equal whether options can share a rank
      */
@@ -144,8 +143,7 @@ public sealed interface Method {
     }
 
     /**
-     * How ties are broken.
-     *
+     * The tie-break for options that are level, that is, have equal weight.
      * @param seed the seed for {@link TieBreak#SEEDED}, published before the vote; otherwise null
      */
     record Level(TieBreak tieBreak, @Nullable String seed) {
@@ -154,10 +152,9 @@ public sealed interface Method {
     }
 
     /**
-     * Instant runoff.
-     *
+     * The settings of instant runoff.
      * @param leaveFirst options that are eliminated before all others, whatever their weight, as
-     *     RCTab does with undeclared write-ins
+     * RCTab does with undeclared write-ins
      */
     record Runoff(
             Marks marks,
@@ -171,7 +168,7 @@ public sealed interface Method {
         }
     }
 
-    /** Single transferable vote. */
+    /** The settings of the single transferable vote (STV). */
     record Seats(Marks marks, int seats, Quota quota, Level level) implements Method {}
 
     /**
@@ -194,8 +191,7 @@ public sealed interface Method {
     }
 
     /**
-     * Copeland.
-     *
+     * The settings of Copeland's method, which compares options in pairs ("duels").
      * @param averageSupport whether the average support breaks ties
      * @param normalised whether scores are scaled so that they add up to the weight cast
      */
@@ -207,7 +203,7 @@ public sealed interface Method {
             boolean normalised)
             implements Method {}
 
-    /** Schulze. */
+    /** The settings of the Schulze method, which compares strongest paths. */
     record Paths(boolean partial, boolean equal, Unranked unranked, Strength strength)
             implements Method {}
 

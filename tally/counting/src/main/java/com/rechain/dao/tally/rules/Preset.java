@@ -122,7 +122,6 @@ public enum Preset implements Coded {
         return code;
     }
 
-    /** The rules with this name. */
     public Rules rules() {
         return rules;
     }

@@ -86,7 +86,6 @@ public record Rules(
                 Provisions.USUAL);
     }
 
-    /** The default rules of a system. */
     public static Rules defaultsFor(SystemName system) {
         ApprovalRule approval =
                 switch (system) {
@@ -243,7 +242,6 @@ public record Rules(
         return provisions.token();
     }
 
-    /** How members can delegate their weight. */
     public DelegationRule delegation() {
         return provisions.delegation();
     }
@@ -323,7 +321,6 @@ public record Rules(
                 .toList();
     }
 
-    /** The conditions that change the end of the vote. */
     public EndingRule ending() {
         return provisions.ending();
     }

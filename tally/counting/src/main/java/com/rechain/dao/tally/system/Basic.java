@@ -120,7 +120,6 @@ public record Basic() implements VotingSystem, SecretSystem {
                 Trace.NONE);
     }
 
-    /** The outcome for these measures. */
     static Verdict verdict(Rules rules, Measures measures, Bars bars, Optional<Integer> drawn) {
         boolean rejection = rules.quorum().base() == QuorumBase.AGAINST;
         if (rules.provisions().survey()) {

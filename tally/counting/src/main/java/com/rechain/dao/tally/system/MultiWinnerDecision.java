@@ -23,10 +23,8 @@ final class MultiWinnerDecision {
 
     /**
      * The options that a count has chosen.
-     *
-     * @param winners the winners, in their order
-     * @param tied the options that are tied for the remaining places
-     * @param open the number of these places, which is less than the number of tied options
+     * @param tied the options that are tied for the {@code openSeats}; there are more of them than
+     * seats
      */
     record Chosen(List<Integer> winners, List<Integer> tied, int open) {
         static Chosen of(List<Integer> winners) {

@@ -21,7 +21,6 @@ final class OptionSums {
         sums[option - 1] = sums[option - 1].add(more);
     }
 
-    /** Adds {@code weight}, multiplied by {@code times}. */
     void add(int option, BigInteger weight, long times) {
         add(option, weight.multiply(BigInteger.valueOf(times)));
     }
@@ -34,7 +33,6 @@ final class OptionSums {
         return scores(BigInteger.ONE);
     }
 
-    /** The sums, divided by {@code denominator}. */
     List<Rational> scores(BigInteger denominator) {
         return Arrays.stream(sums).map(sum -> Rational.of(sum, denominator)).toList();
     }

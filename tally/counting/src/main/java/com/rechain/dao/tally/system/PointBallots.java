@@ -11,13 +11,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The ballot rules of systems in which voters give points. A ballot is an object with points by
- * option number, and at least one option must get some. If decimals are allowed, all points are
+ * Validates the ballots of systems in which voters give points. A ballot is an object with points
+ * by option number, and at least one option must get some. If decimals are allowed, all points are
  * multiplied by the power of ten that makes them whole, which changes no share.
- *
- * @param decimals how many decimals points can have
- * @param mostEach the most points that one option can get
- * @param mostTogether the most points that all options can get together, after they were made whole
+ * @param maxTotal applies after the points were made whole
  */
 record PointBallots(int decimals, long mostEach, long mostTogether) {
 

@@ -11,14 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ballot rules of systems in which voters rank options. A ballot is a list of ranks, the best
- * first. A rank is the number of an option, or a list of several; {@code []} is a rank that is left
- * empty.
- *
- * @param partial whether options can be left out
- * @param several whether a rank can have several options
- * @param empty whether a rank can be left empty
- * @param again whether an option can be ranked more than once
+ * Validates the ballots of systems in which voters rank options. A ballot is a list of ranks, the
+ * best first. A rank is the number of an option, or a list of several; {@code []} is a rank that is
+ * left empty.
  */
 record RankedBallots(boolean partial, boolean several, boolean empty, boolean again) {
 

@@ -19,7 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides a secret vote from its turnout, if its totals must stay encrypted. */
+/** Decides a secret vote from its turnout alone, if its totals must stay encrypted ("sealed"). */
 public final class SealedDecision {
     private SealedDecision() {}
 

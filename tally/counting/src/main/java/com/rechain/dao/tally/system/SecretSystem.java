@@ -11,8 +11,9 @@ import com.rechain.dao.tally.rules.Method;
 import com.rechain.dao.tally.rules.Rules;
 
 /**
- * A voting system that can decide from totals alone, as secret and paper votes require. It extends
- * {@link SummedSystem} with proxy ballots and withdrawals.
+ * A voting system that can decide from each option's total alone, as secret and paper votes
+ * require. It is the newer form of {@link SummedSystem}, and also supports proxy ballots and
+ * withdrawals.
  */
 public interface SecretSystem extends SummedSystem {
     Decision decide(Sums sums, Rules rules, Eligibility eligible);
@@ -27,7 +28,7 @@ public interface SecretSystem extends SummedSystem {
                 namesOneOption ? OptionTally.of(sums).sums() : sums, rules, (Eligibility) eligible);
     }
 
-    /** The system of a secret vote. */
+    /** The voting system of these rules, which must be one that decides from totals. */
     static SecretSystem of(Rules rules) {
         return (SecretSystem) VotingSystem.of(rules.system());
     }

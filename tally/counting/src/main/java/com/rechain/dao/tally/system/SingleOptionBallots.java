@@ -4,10 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
 
-/**
- * The ballot rule shared by systems in which a ballot names exactly one option: a whole JSON number
- * from 1.
- */
+/** Validates an option's number on a ballot: a whole JSON number from 1. */
 final class SingleOptionBallots {
 
     private SingleOptionBallots() {}

@@ -10,7 +10,7 @@ public interface SummedSystem {
     /** Decides as {@link VotingSystem#decide} does for the ballots that have these sums. */
     Decision decide(Sums sums, Rules rules, Eligible eligible);
 
-    /** The system of a secret vote. */
+    /** The voting system of these rules, which must be one that decides from totals. */
     static SummedSystem of(Rules rules) {
         return (SummedSystem) VotingSystem.of(rules.system());
     }

@@ -92,7 +92,6 @@ public sealed interface VotingSystem
                         "The options are 1 to %d.".formatted(options));
     }
 
-    /** The most options that this system can offer. */
     default int mostOptions() {
         return MAX_OPTIONS;
     }
@@ -111,7 +110,6 @@ public sealed interface VotingSystem
         return false;
     }
 
-    /** A tally without ballots. */
     default Tally emptyTally(int options) {
         return new PatternTally();
     }

@@ -15,9 +15,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A vote's ids, options, rules and times, from which it writes the certified result document.
- *
- * @param endsAt when it ended
+ * Writes a vote's certified result document. Its components are the facts that the document states
+ * besides the count.
+ * @param endsAt when the vote really ended
  * @param scheduledEndsAt its end as it was published
  */
 public record CertifiedResult(

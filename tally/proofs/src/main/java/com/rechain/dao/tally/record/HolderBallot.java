@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * They are those of an ordinary ballot, plus a field that names the proxy holder.
  */
 public final class HolderBallot {
-    /** The name of that field. */
+    /** The JSON field that names the proxy holder. */
     public static final String FIELD = "castBy";
 
     private static final String START = "\"" + FIELD + "\":\"";

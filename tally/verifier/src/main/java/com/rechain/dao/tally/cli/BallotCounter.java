@@ -25,9 +25,7 @@ final class BallotCounter {
     private @Nullable Sums urn;
     private long position;
 
-    /**
-     * @param placeFormat how the warning names a position, such as {@code line %d}
-     */
+    /** @param placeFormat how the warning names a position, such as {@code line %d} */
     BallotCounter(Rules rules, Eligibility eligible, int options, String placeFormat) {
         rejected = new RejectedBallots(placeFormat);
         this.eligible = eligible;

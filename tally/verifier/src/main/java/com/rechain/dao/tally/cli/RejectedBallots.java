@@ -20,9 +20,6 @@ final class RejectedBallots {
 
     private final String placeFormat;
 
-    /**
-     * @param placeFormat how the warning names a position, such as {@code line %d}
-     */
     RejectedBallots(String placeFormat) {
         this.placeFormat = placeFormat;
     }

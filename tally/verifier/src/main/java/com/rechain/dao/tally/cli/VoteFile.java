@@ -34,11 +34,6 @@ final class VoteFile {
         InputStream open() throws IOException;
     }
 
-    /**
-     * Reads and counts a file.
-     *
-     * @throws BadFileException if it is not a valid vote file
-     */
     static CountResult count(Source source) throws BadFileException, IOException {
         VoteFile file = new VoteFile();
         file.read(source);

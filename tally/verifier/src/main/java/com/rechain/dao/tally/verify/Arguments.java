@@ -38,7 +38,6 @@ final class Arguments {
         }
     }
 
-    /** The positional arguments. */
     List<String> plain() {
         return all("");
     }

@@ -45,7 +45,6 @@ final class Verification {
 
     /**
      * The facts about an archive, besides its discrepancies.
-     *
      * @param isLogged whether the log has the vote from its beginning
      * @param isAnchored whether anything from outside the archive ties it to the platform
      * @param isSearched whether the whole log was searched

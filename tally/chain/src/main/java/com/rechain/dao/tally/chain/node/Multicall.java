@@ -29,7 +29,7 @@ public final class Multicall {
     /** A call of a contract. */
     public record Call(Address target, byte[] data) {}
 
-    /** The outcome of a call. An address without code succeeds with no data. */
+    /** The outcome of a contract call. An address without code succeeds with no data. */
     public record Answer(boolean success, byte[] data) {
 
         /** The number that the call has returned, if it has returned one and nothing else. */

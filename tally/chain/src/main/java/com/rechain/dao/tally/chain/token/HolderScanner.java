@@ -29,8 +29,7 @@ public final class HolderScanner {
     private static final int ENOUGH_LOGS = 5_000;
 
     /**
-     * The progress of one call.
-     *
+     * The progress of one call of {@link #next}.
      * @param lastBlock the scan goes on after this block
      * @param addresses senders and recipients, without the zero address
      */

@@ -1,6 +1,9 @@
 package com.rechain.dao.tally.secret.group;
 
-/** Thrown if a protocol message is malformed, or one of its proofs is invalid. */
+/**
+ * Thrown if a message of the secret-ballot protocol (Belenios) is malformed, or one of its proofs
+ * is invalid.
+ */
 public final class BrokenException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

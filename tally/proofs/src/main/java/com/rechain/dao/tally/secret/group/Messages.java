@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads and writes Belenios JSON, whose fields keep their order. Malformed input throws {@link
- * BrokenException}.
+ * Reads and writes the JSON messages of Belenios, the secret-ballot protocol. Fields keep their
+ * order. Malformed input throws {@link BrokenException}.
  */
 public final class Messages {
     private Messages() {}

@@ -9,7 +9,9 @@ import com.rechain.dao.tally.secret.group.Point;
 import com.rechain.dao.tally.secret.group.Proof;
 import java.math.BigInteger;
 
-/** A public key with the proof that its owner knows the secret. */
+/**
+ * Writes and checks a trustee's public key with its proof of knowledge ("pok") of the secret key.
+ */
 public final class ProvenKey {
     private ProvenKey() {}
 

@@ -11,7 +11,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks who has signed the archive's checkpoint, and that it continues an earlier one. */
+/**
+ * Checks who has signed the public log's checkpoint in an archive, and that it continues an earlier
+ * checkpoint.
+ */
 public final class CheckpointCheck {
     private final Archive archive;
     private final Findings findings;

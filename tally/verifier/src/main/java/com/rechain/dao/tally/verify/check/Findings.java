@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The verifier's output: prints and counts discrepancies, collects caveats, shows progress. */
+/**
+ * Collects what the verifier finds: prints and counts discrepancies, keeps caveats for the verdict,
+ * and shows progress.
+ */
 public final class Findings {
     private final PrintStream out;
     private final PrintStream progress;

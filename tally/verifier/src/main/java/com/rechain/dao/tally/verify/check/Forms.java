@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A small schema validator: checks that a JSON object in an archive has only the fields and values
- * of its "form" in {@code archive-forms.json}. The browser's verifier reads the same file, which
- * {@code docs/formats/archive.md} explains.
+ * of its schema ("form") in {@code archive-forms.json}. The browser's verifier reads the same file,
+ * which {@code docs/formats/archive.md} explains.
  */
 public final class Forms {
 

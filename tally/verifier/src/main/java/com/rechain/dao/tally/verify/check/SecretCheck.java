@@ -20,8 +20,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the encrypted side of a secret vote, and that it has exactly the ballots and weights that
- * the log and the electorate give.
+ * Checks a secret vote's encrypted ballots and their decryption, and that they are exactly the
+ * ballots and weights that the log and the electorate give.
  */
 public final class SecretCheck {
     private final ShownVote vote;

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * A vote as the platform shows it. The checks compare this with the log.
- *
+ * The platform's claims about a vote, read from its archive. The checks compare them with the
+ * public log.
  * @param outcome the outcome that lists show
  * @param frame the vote's ids, options, rules and times
  * @param document the certified result, byte for byte

@@ -3,8 +3,7 @@ package com.rechain.dao.tally.verify.statement;
 import java.math.BigInteger;
 
 /**
- * A part of the electorate.
- *
+ * The weight and size of a group of voters, such as those who voted on paper.
  * @param members how many voters own this weight, for a quorum that counts heads
  */
 public record Share(BigInteger weight, long members) {

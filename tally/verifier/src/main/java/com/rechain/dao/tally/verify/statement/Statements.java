@@ -55,7 +55,7 @@ public final class Statements {
         return statement;
     }
 
-    /** Empty after a discrepancy. */
+    /** The vote's statement; empty after a discrepancy. */
     public Optional<Statement> of(UUID voteId) {
         return Optional.ofNullable(votes.get(voteId));
     }

@@ -1,6 +1,9 @@
 package com.rechain.dao.tally.verify.token;
 
-/** Whether a key or a contract signed a ballot, and whether it showed the snapshot time. */
+/**
+ * How a token holder's ballot was signed: by a key or a contract wallet, and whether the signed
+ * message showed the time of the balances.
+ */
 public enum Signing {
     KEY,
     /** A key has signed the older type, which has that time only within a hash. */
