@@ -26,6 +26,11 @@ public interface BackingServer {
         awaitReady(Duration.ofMinutes(5));
     }
 
+    default void startAndAwait() {
+        start();
+        awaitReady();
+    }
+
     /** Shuts the server down cleanly. */
     void stop();
 

@@ -20,7 +20,16 @@ public final class RedisCluster implements AutoCloseable {
     // A node's cluster bus listens on the node's port plus this offset.
     private static final int BUS_PORT_OFFSET = 10_000;
 
-    private final List<ProcessServer> nodes;
+    private static final List<String> SETTINGS =
+            List.of(
+                    "--cluster-enabled",
+                    "yes",
+                    "--cluster-node-timeout",
+                    "2000",
+                    "--cluster-require-full-coverage",
+                    "no");
+
+    private final List<ProcessServer> nodes = new ArrayList<>();
 
     /**
      * @param ports ports of the nodes. Instances created with the same folder and ports control the
@@ -28,22 +37,10 @@ public final class RedisCluster implements AutoCloseable {
      */
     public RedisCluster(Path state, Binaries binaries, List<Integer> ports) {
         Path program = binaries.redis();
-        nodes =
-                IntStream.range(0, MASTERS)
-                        .mapToObj(i ->
-                                Redis.server(
-                                        "redis-node-" + (i + 1),
-                                        state,
-                                        program,
-                                        ports.get(i),
-                                        List.of(
-                                                "--cluster-enabled",
-                                                "yes",
-                                                "--cluster-node-timeout",
-                                                "2000",
-                                                "--cluster-require-full-coverage",
-                                                "no")))
-                        .toList();
+        for (int i = 0; i < MASTERS; i++) {
+            nodes.add(
+                    Redis.server("redis-node-" + (i + 1), state, program, ports.get(i), SETTINGS));
+        }
     }
 
     /** Starts the nodes, assigns the slots, and waits until every node knows all slots. */
@@ -111,7 +108,7 @@ public final class RedisCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        Parallel.run(nodes.stream().<Runnable>map(node -> node::kill).toList());
+        Parallel.forEach(nodes, ProcessServer::kill);
     }
 
     /** Parses a CLUSTER NODES line: node id, address, six other fields, then slots. */

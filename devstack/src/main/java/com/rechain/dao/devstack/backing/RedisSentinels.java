@@ -98,7 +98,7 @@ public final class RedisSentinels implements AutoCloseable {
 
     @Override
     public void close() {
-        Parallel.run(all().<Runnable>map(server -> server::kill).toList());
+        Parallel.forEach(all().toList(), ProcessServer::kill);
     }
 
     private Stream<ProcessServer> all() {

@@ -2,23 +2,17 @@ package com.rechain.dao.devstack.backup;
 
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.nio.file.Files;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Backs up the platform on this machine, whether it runs or not. */
 @Command(name = "backup", description = "Backs up the platform.")
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends ConsoleCommand {
     private static final String FOLDER = "backups/";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Parameters(
             arity = "0..1",
@@ -32,7 +26,7 @@ public final class BackupCommand implements Callable<Integer> {
         if (Files.notExists(workspace.state())) {
             throw new LaunchException("There are no data yet; ./dao up starts the platform.");
         }
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         if (workspace.hasChain()) {
             console.print(
                     "A backup does not include the local chain. To keep it, copy .dao/anvil after ./dao down.");

@@ -15,14 +15,10 @@ final class LocalBackup implements AutoCloseable {
     LocalBackup(Workspace workspace, boolean wantsContainers, Progress progress) {
         this.workspace = workspace;
         this.backing = BackingMode.of(workspace, wantsContainers).servers(workspace);
-        this.startedServers = !isPlatformRunning(workspace);
+        this.startedServers = !workspace.isRunning();
         if (startedServers) {
             backing.start(progress);
         }
-    }
-
-    static boolean isPlatformRunning(Workspace workspace) {
-        return workspace.launcher().process().isPresent() || !workspace.children().isEmpty();
     }
 
     BackingServices backing() {

@@ -2,8 +2,8 @@ package com.rechain.dao.devstack.backup;
 
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.devstack.demo.DemoScript;
-import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,21 +11,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Restores a backup to the stopped platform on this machine. */
 @Command(name = "restore", description = "Restores a backup to the stopped platform.")
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends ConsoleCommand {
     private static final String REPLACE = "--replace";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Parameters(paramLabel = "<file>", description = "The backup.")
     @SuppressWarnings("NullAway.Init")
@@ -42,10 +35,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws SQLException, IOException {
         Workspace workspace = Workspace.here();
-        if (LocalBackup.isPlatformRunning(workspace)) {
-            throw new LaunchException("REChain DAO is running; stop it with ./dao down first.");
-        }
-        Console console = new Console(spec.commandLine().getOut());
+        workspace.requireStopped();
+        Console console = console();
         try (LocalBackup local = new LocalBackup(workspace, containers, console)) {
             int result = replace ? local.run("restore", file, REPLACE) : local.run("restore", file);
             if (result == 0) {

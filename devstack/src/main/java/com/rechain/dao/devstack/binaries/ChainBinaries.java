@@ -57,12 +57,8 @@ public final class ChainBinaries {
                 CACHE.unpackOnce(VIEM.spec(), folder -> VIEM.fetch(VIEM_FILE, folder))
                         .resolve(VIEM_FILE);
         try {
-            return MULTICALL
-                    .matcher(Files.readString(file))
-                    .results()
-                    .findFirst()
-                    .orElseThrow()
-                    .group(1);
+            String source = Files.readString(file);
+            return MULTICALL.matcher(source).results().findFirst().orElseThrow().group(1);
         } catch (IOException e) {
             throw new LaunchException("Failed to read %s: %s".formatted(file, e.getMessage()), e);
         }

@@ -3,9 +3,11 @@ package com.rechain.dao.devstack.binaries;
 import com.rechain.dao.devstack.launch.LaunchException;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,8 +23,7 @@ import java.util.stream.Stream;
  * ones, and the program may then run without ever being ready.
  */
 public final class JarFiles {
-    /** The advice to show when libraries downloaded by Maven are missing or damaged. */
-    public static final String REDOWNLOAD_ADVICE =
+    private static final String REDOWNLOAD_ADVICE =
             "Delete them and the folder devstack/target, and ./dao up downloads them again.";
 
     private static final int MAX_NAMES_SHOWN = 3;
@@ -58,8 +59,25 @@ public final class JarFiles {
                         .formatted(program, names, others, remedy));
     }
 
-    public static List<Path> of(String classPath) {
-        return Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
+    /**
+     * Reads a class path that the build of {@code module} has written to a resource, and checks its
+     * jars. Errors call the program by {@code process} and {@code title}.
+     */
+    public static String checkedClassPath(
+            String resource, String module, String process, String title) {
+        try (InputStream in = JarFiles.class.getClassLoader().getResourceAsStream(resource)) {
+            if (in == null) {
+                throw new LaunchException(
+                        "The class path of %s is missing; build the module %s."
+                                .formatted(title, module));
+            }
+            String classPath = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+            List<Path> jars = Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList();
+            require(process, jars, REDOWNLOAD_ADVICE);
+            return classPath;
+        } catch (IOException e) {
+            throw new LaunchException("Failed to read the class path of %s.".formatted(title), e);
+        }
     }
 
     /** A jar and the libraries on its manifest's class path. */

@@ -32,17 +32,13 @@ final class CacheAdminClient {
         return listing().path("service").asText();
     }
 
-    Iterable<JsonNode> caches() {
+    JsonNode caches() {
         return listing().path("caches");
     }
 
-    boolean hasCache(String cache) {
-        for (JsonNode held : caches()) {
-            if (held.path("name").asText().equals(cache)) {
-                return true;
-            }
-        }
-        return false;
+    boolean hasCache(String cacheName) {
+        return caches().valueStream()
+                .anyMatch(cache -> cache.path("name").asText().equals(cacheName));
     }
 
     Reply purge(String cache, @Nullable String tag, @Nullable String key) {
@@ -60,12 +56,10 @@ final class CacheAdminClient {
     }
 
     private JsonNode listing() {
-        JsonNode known = listing;
-        if (known == null) {
-            known = read();
-            listing = known;
+        if (listing == null) {
+            listing = read();
         }
-        return known;
+        return listing;
     }
 
     private JsonNode read() {

@@ -4,31 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** Shows the caches of the running platform, purges them and warms them. */
 @Command(
         name = "caches",
         description = "Shows, purges or warms the caches of the services.",
         subcommands = {CachesCommand.Purge.class, CachesCommand.Warm.class})
-public final class CachesCommand implements Callable<Integer> {
+public final class CachesCommand extends ConsoleCommand {
     private static final String ROW_FORMAT = "%-18s %-20s %8s %9s %7s %8s %9s %9s %9s  %s";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Option(
             names = "--url",
@@ -46,7 +42,7 @@ public final class CachesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         console.print(
                 ROW_FORMAT.formatted(
                         "INSTANCE",
@@ -116,8 +112,10 @@ public final class CachesCommand implements Callable<Integer> {
             if (tag != null && key != null) {
                 throw new LaunchException("Pass a tag or a key, not both.");
             }
-            return sendToOneInstancePerService(
-                    client -> client.purge(cacheName(), tag, key), "purged");
+            return sendTo(
+                    instancesWithCache().oneOfEachService(),
+                    client -> client.purge(cacheName(), tag, key),
+                    "purged");
         }
     }
 
@@ -128,7 +126,8 @@ public final class CachesCommand implements Callable<Integer> {
     static final class Warm extends Operation {
         @Override
         public Integer call() {
-            return sendToAllInstances(client -> client.warm(cacheName()), "is warming up");
+            return sendTo(
+                    instancesWithCache(), client -> client.warm(cacheName()), "is warming up");
         }
     }
 
@@ -144,34 +143,21 @@ public final class CachesCommand implements Callable<Integer> {
                 description = "Name of the cache, such as proposals or user-service/spaces.")
         private String name = "";
 
-        /** Sends the command's request to one instance. */
-        interface Step {
-            Reply at(CacheAdminClient client);
-        }
-
         String cacheName() {
             return name.substring(name.indexOf('/') + 1);
         }
 
-        /** For purges, which the instances of a service forward to each other. */
-        int sendToOneInstancePerService(Step step, String done) {
-            return sendTo(instancesWithCache().oneOfEachService(), step, done);
-        }
-
-        int sendToAllInstances(Step step, String done) {
-            return sendTo(instancesWithCache(), step, done);
-        }
-
-        private CacheAdminClients instancesWithCache() {
+        CacheAdminClients instancesWithCache() {
             int slash = name.indexOf('/');
             return caches.clients()
                     .holding(cacheName(), slash < 0 ? null : name.substring(0, slash));
         }
 
-        private int sendTo(CacheAdminClients clients, Step step, String done) {
-            Console console = new Console(caches.spec.commandLine().getOut());
+        int sendTo(
+                CacheAdminClients clients, Function<CacheAdminClient, Reply> request, String done) {
+            Console console = caches.console();
             for (CacheAdminClient client : clients) {
-                Reply reply = step.at(client);
+                Reply reply = request.apply(client);
                 if (!reply.succeeded()) {
                     throw new LaunchException(
                             "%s refused: %s".formatted(client.name(), reply.text("detail")));

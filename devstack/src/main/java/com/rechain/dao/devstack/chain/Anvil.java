@@ -75,8 +75,7 @@ public final class Anvil implements AutoCloseable {
     public void launch() {
         // Anvil rebuilds this cache at every start.
         Folders.delete(cache);
-        server.start();
-        server.awaitReady();
+        server.startAndAwait();
         LocalChain.Block last = chain.latest();
         chain.rpc(
                 "evm_setTime",

@@ -4,32 +4,24 @@ import com.rechain.dao.devstack.container.Containers;
 import com.rechain.dao.devstack.container.Docker;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.LaunchException;
-import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * Stops the platform from another terminal, and ends processes and containers that a crashed
  * launcher left running.
  */
 @Command(name = "down", description = "Stops the platform and keeps its data.")
-final class DownCommand implements Callable<Integer> {
+final class DownCommand extends ConsoleCommand {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Duration TERM_LIMIT = Duration.ofSeconds(10);
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        Console console = new Console(spec.commandLine().getOut());
         Workspace workspace = Workspace.here();
         boolean launcherStopped =
                 workspace.launcher().process().map(this::stopLauncher).orElse(false);
@@ -43,10 +35,8 @@ final class DownCommand implements Callable<Integer> {
                         .filter(_ -> Docker.answers())
                         .map(Containers::remove)
                         .orElse(false);
-        console.print(
-                launcherStopped || removed || !leftovers.isEmpty()
-                        ? "Stopped."
-                        : "Nothing is running.");
+        boolean wasRunning = launcherStopped || removed || !leftovers.isEmpty();
+        console().print(wasRunning ? "Stopped." : "Nothing is running.");
         return 0;
     }
 

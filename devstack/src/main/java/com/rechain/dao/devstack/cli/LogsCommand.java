@@ -2,29 +2,22 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.process.LogFile;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the log of a process, or the logs of all instances of a service. */
 @Command(name = "logs", description = "Shows the log of a service or backing server.")
-final class LogsCommand implements Callable<Integer> {
+final class LogsCommand extends ConsoleCommand {
     private static final String LOG = ".log";
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Parameters(
             paramLabel = "<service>",
@@ -42,7 +35,7 @@ final class LogsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         List<Path> files = matching(logFiles(Workspace.here().logs()));
         for (Path file : files) {
             if (files.size() > 1) {
@@ -63,8 +56,7 @@ final class LogsCommand implements Callable<Integer> {
                         .toList();
         if (files.isEmpty()) {
             String known = String.join(", ", all.stream().map(LogsCommand::nameOf).toList());
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     "There is no log of %s. Logs: %s."
                             .formatted(name, known.isEmpty() ? "none" : known));
         }

@@ -9,16 +9,14 @@ import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.port.InstancePorts;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.services.ServiceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** Shows every process of the platform with its port, its memory and whether it responds. */
 @Command(
@@ -26,19 +24,15 @@ import picocli.CommandLine.Spec;
         description =
                 "Shows the running processes. Exits with 1 if there are none or one does not"
                         + " respond. The services for mail and uploads may still be starting.")
-final class StatusCommand implements Callable<Integer> {
+final class StatusCommand extends ConsoleCommand {
     /** An unresponsive process younger than this is shown as starting. */
     private static final Duration USUAL_START = Duration.ofMinutes(2);
 
     private static final String ROW_FORMAT = "%-20s %8s %7s %9s  %s";
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
-
     @Override
     public Integer call() {
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         Workspace workspace = Workspace.here();
         Map<String, ProcessHandle> children = workspace.children();
         if (children.isEmpty()) {

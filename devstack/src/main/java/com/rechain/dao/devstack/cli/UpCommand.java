@@ -6,6 +6,7 @@ import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.training.BackgroundTraining;
 import com.rechain.dao.devstack.workspace.BackingMode;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -14,23 +15,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Starts the platform and stays in the foreground until it is stopped. */
 @Command(name = "up", description = "Starts the platform and runs until Ctrl-C or ./dao down.")
-final class UpCommand implements Callable<Integer> {
+final class UpCommand extends ConsoleCommand {
     private static final long DISK_NEEDED = 2L << 30;
     private static final int MAX_INSTANCES = 9;
     private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Option(
             names = "--instances",
@@ -64,7 +57,7 @@ final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         instances.forEach(this::requireValidCount);
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         Workspace workspace = Workspace.here();
         requireNothingRuns(workspace);
         requireDisk(workspace.root());
@@ -151,8 +144,7 @@ final class UpCommand implements Callable<Integer> {
 
     private void requireValidCount(ServiceName service, Integer count) {
         if (count < 1 || count > MAX_INSTANCES) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw usageError(
                     "--instances %s=%d: must be between 1 and %d."
                             .formatted(service.text(), count, MAX_INSTANCES));
         }

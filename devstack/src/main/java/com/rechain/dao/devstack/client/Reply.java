@@ -25,6 +25,11 @@ public record Reply(String request, int status, HttpHeaders headers, String body
         return this;
     }
 
+    /** Like {@link #orFail}, but accepts a 409: an interrupted run may have done the same. */
+    public Reply orFailUnlessConflict() {
+        return status == 409 ? this : orFail();
+    }
+
     public JsonNode json() {
         try {
             return JSON.readTree(body);

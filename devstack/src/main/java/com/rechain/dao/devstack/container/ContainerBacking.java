@@ -70,8 +70,8 @@ public final class ContainerBacking implements BackingServices {
     public void start(Progress progress) {
         containers.prepare(lifetime);
         Parallel.start(
-                () -> progress.timed("kafka", () -> startAndAwait(kafka)),
-                () -> progress.timed("redis", () -> startAndAwait(redis)),
+                () -> progress.timed("kafka", kafka::startAndAwait),
+                () -> progress.timed("redis", redis::startAndAwait),
                 () -> progress.timed("database", this::startDatabases));
     }
 
@@ -106,7 +106,7 @@ public final class ContainerBacking implements BackingServices {
     }
 
     private void startDatabases() {
-        Parallel.start(() -> startAndAwait(primary), () -> startAndAwait(replica));
+        Parallel.start(primary::startAndAwait, replica::startAndAwait);
         if (!containers.isInitialized()) {
             new MySqlReplication(secrets).connect(primary(), replica());
             containers.markInitialized();
@@ -114,10 +114,5 @@ public final class ContainerBacking implements BackingServices {
         SchemaProvisioner schemas = new SchemaProvisioner(secrets);
         schemas.provision(primary());
         schemas.awaitReplication(replica());
-    }
-
-    private static void startAndAwait(BackingServer server) {
-        server.start();
-        server.awaitReady();
     }
 }

@@ -34,7 +34,7 @@ final class DemoAddresses {
             return;
         }
         // Requests a new mail, because the mail catcher loses its mails when it stops.
-        DemoPeople.allowConflict(person.post("/api/v1/users/me/email/confirmation", Map.of()));
+        person.post("/api/v1/users/me/email/confirmation", Map.of()).orFailUnlessConflict();
         if (!Await.until(MAIL_LIMIT, () -> followNewLinks(handle))) {
             throw new IllegalStateException(
                     "%s got no mail to confirm the address; see ./dao logs notification-service"

@@ -45,7 +45,7 @@ final class DemoCommunity {
                                         .map(Letter::handle))
                         .toList());
         ApiClient founder = people.get(script.roster().getFirst().handle()).api();
-        DemoPeople.allowConflict(founder.post("/api/v1/spaces", script.founding()));
+        founder.post("/api/v1/spaces", script.founding()).orFailUnlessConflict();
         String id = founder.get("/api/v1/spaces/" + script.slug()).orFail().text("id");
         DemoCommunity community = new DemoCommunity(script, people, id);
         Parallel.map(script.roster(), community::add);
@@ -153,17 +153,17 @@ final class DemoCommunity {
     }
 
     private void invite(Letter letter) {
-        DemoPeople.allowConflict(
-                founder()
-                        .post(
-                                path() + "/invitations",
-                                Map.of("handle", letter.handle(), "message", letter.message())));
+        founder()
+                .post(
+                        path() + "/invitations",
+                        Map.of("handle", letter.handle(), "message", letter.message()))
+                .orFailUnlessConflict();
     }
 
     private void requestToJoin(Letter letter) {
-        DemoPeople.allowConflict(
-                member(letter.handle())
-                        .api()
-                        .post(path() + "/join-requests", Map.of("message", letter.message())));
+        member(letter.handle())
+                .api()
+                .post(path() + "/join-requests", Map.of("message", letter.message()))
+                .orFailUnlessConflict();
     }
 }

@@ -117,7 +117,7 @@ public final class DemoData {
                         .filter(proposal -> !proposal.endsSoon())
                         .filter(selected)
                         .toList();
-        Parallel.map(open, proposal -> publish(proposal, community, Duration.ZERO))
+        Parallel.map(open, proposal -> DemoVote.publish(proposal, community, Duration.ZERO, clock))
                 .forEach(DemoVote::castBallotsAndComment);
     }
 
@@ -126,15 +126,11 @@ public final class DemoData {
         List<DemoVote> votes = new ArrayList<>();
         for (ProposalScript proposal : community.missingProposals()) {
             if (proposal.endsSoon()) {
-                DemoVote vote = publish(proposal, community, extraTime);
+                DemoVote vote = DemoVote.publish(proposal, community, extraTime, clock);
                 vote.castBallotsAndComment();
                 votes.add(vote);
             }
         }
         return votes;
-    }
-
-    private DemoVote publish(ProposalScript proposal, DemoCommunity community, Duration extraTime) {
-        return DemoVote.publish(proposal, community, extraTime, clock);
     }
 }

@@ -2,6 +2,7 @@ package com.rechain.dao.devstack.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.ApiClient;
+import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.Parallel;
 import java.time.Duration;
@@ -44,8 +45,7 @@ final class DemoMeeting {
         String id =
                 known.isTextual()
                         ? known.asText()
-                        : DemoVote.postIdempotently(chair, MEETINGS, draft(script, community, now))
-                                .text("id");
+                        : chair.post(MEETINGS, draft(script, community, now)).orFail().text("id");
         new DemoMeeting(script, community, id).begin(awaited, now);
     }
 
@@ -67,7 +67,7 @@ final class DemoMeeting {
     }
 
     private void begin(List<String> awaited, Instant now) {
-        DemoPeople.allowConflict(chair().post(path + "/notice", Map.of()));
+        chair().post(path + "/notice", Map.of()).orFailUnlessConflict();
         List<JsonNode> motions =
                 chair().get(path)
                         .orFail()
@@ -92,23 +92,22 @@ final class DemoMeeting {
                                 .filter(handle -> !awaited.contains(handle))
                                 .skip(2)
                                 .toList());
-        DemoPeople.allowConflict(
-                chair().post(
-                                open + "/extension",
-                                Map.of("endsAt", now.plus(KEPT_OPEN).toString())));
+        chair().post(open + "/extension", Map.of("endsAt", now.plus(KEPT_OPEN).toString()))
+                .orFailUnlessConflict();
     }
 
     private void amend(JsonNode item) {
-        DemoVote.postIdempotently(
-                as(script.amendment().by()),
-                path + "/amendments",
-                Map.of(
-                        "itemId",
-                        item.path("id"),
-                        "baseHash",
-                        item.at("/text/hash"),
-                        "body",
-                        script.amendment().body()));
+        as(script.amendment().by())
+                .post(
+                        path + "/amendments",
+                        Map.of(
+                                "itemId",
+                                item.path("id"),
+                                "baseHash",
+                                item.at("/text/hash"),
+                                "body",
+                                script.amendment().body()))
+                .orFail();
     }
 
     private void checkIn() {
@@ -130,7 +129,7 @@ final class DemoMeeting {
 
     private void decide(JsonNode item) {
         String proposal = vote(item, script.present());
-        DemoPeople.allowConflict(chair().post(proposal + "/close", Map.of()));
+        chair().post(proposal + "/close", Map.of()).orFailUnlessConflict();
         Await.until(TIMEOUT, () -> chair().get(proposal + "/result").succeeded());
     }
 
@@ -138,42 +137,25 @@ final class DemoMeeting {
      * Opens the item's vote unless it has one, casts ballots, and returns the path of its proposal.
      */
     private String vote(JsonNode item, List<String> voters) {
-        JsonNode vote =
-                item.path("votes").isEmpty()
-                        ? chair().post(
-                                        path + "/floor/votes",
-                                        Map.of(
-                                                "subjectId",
-                                                item.path("id"),
-                                                "textHash",
-                                                item.at("/text/hash")))
-                                .orFail()
-                                .json()
-                                .path("vote")
-                        : item.at("/votes/0");
+        JsonNode vote = item.path("votes").isEmpty() ? openVote(item) : item.at("/votes/0");
         String proposal = "/api/v1/proposals/" + vote.path("proposalId").asText();
-        Await.until(
-                TIMEOUT,
-                () ->
-                        !chair().get(path + "/floor")
-                                .orFail()
-                                .json()
-                                .at("/vote/phase")
-                                .asText()
-                                .equals("PENDING"));
-        Parallel.map(
-                voters,
-                voter ->
-                        DemoPeople.allowConflict(
-                                as(voter)
-                                        .put(
-                                                proposal + "/ballot",
-                                                Map.of(
-                                                        "choice",
-                                                        CHOICES.get(
-                                                                voters.indexOf(voter)
-                                                                        % CHOICES.size())))));
+        Await.until(TIMEOUT, () -> !votePhase().equals("PENDING"));
+        Parallel.map(voters, voter -> cast(proposal, voter, voters.indexOf(voter)));
         return proposal;
+    }
+
+    private JsonNode openVote(JsonNode item) {
+        var request = Map.of("subjectId", item.path("id"), "textHash", item.at("/text/hash"));
+        return chair().post(path + "/floor/votes", request).orFail().json().path("vote");
+    }
+
+    private String votePhase() {
+        return chair().get(path + "/floor").orFail().json().at("/vote/phase").asText();
+    }
+
+    private Reply cast(String proposal, String voter, int position) {
+        int choice = CHOICES.get(position % CHOICES.size());
+        return as(voter).put(proposal + "/ballot", Map.of("choice", choice)).orFailUnlessConflict();
     }
 
     private ApiClient chair() {

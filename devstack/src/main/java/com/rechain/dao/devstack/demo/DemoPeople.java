@@ -1,7 +1,6 @@
 package com.rechain.dao.devstack.demo;
 
 import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.demo.DemoScript.Person;
 import com.rechain.dao.devstack.launch.Parallel;
@@ -18,8 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 final class DemoPeople {
     /** Access tokens are valid for ten minutes. On a slow machine the demo takes longer. */
     private static final Duration RENEWED_AFTER = Duration.ofMinutes(5);
-
-    private static final int CONFLICT = 409;
 
     private final DemoScript script;
     private final ApiClient anonymous;
@@ -61,11 +58,6 @@ final class DemoPeople {
         return session.person();
     }
 
-    /** Accepts a conflict, because an interrupted attempt may have created the same thing. */
-    static Reply allowConflict(Reply reply) {
-        return reply.status() == CONFLICT ? reply : reply.orFail();
-    }
-
     private SignedIn register(Person person) {
         Map<String, String> account = new HashMap<>();
         account.put("email", person.email());
@@ -75,7 +67,7 @@ final class DemoPeople {
         if (person.locale() != null) {
             account.put("locale", person.locale());
         }
-        allowConflict(anonymous.post("/api/v1/auth/register", account));
+        anonymous.post("/api/v1/auth/register", account).orFailUnlessConflict();
         return get(person.handle());
     }
 }

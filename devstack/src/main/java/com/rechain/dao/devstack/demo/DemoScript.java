@@ -2,9 +2,7 @@ package com.rechain.dao.devstack.demo;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import com.rechain.dao.devstack.launch.ResourceFiles;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +40,7 @@ public record DemoScript(
 
     /** The demo in {@code demo.json}. */
     public static DemoScript shipped() {
-        try (InputStream in = DemoScript.class.getResourceAsStream("demo.json")) {
-            return new ObjectMapper().readValue(in, DemoScript.class);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return read(ResourceFiles.text(DemoScript.class, "demo.json"));
     }
 
     /** Reads a script in the format of {@code demo.json}. */

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A published proposal of the demo, on which members vote and comment. */
@@ -48,10 +47,9 @@ final class DemoVote {
         ApiClient author = community.member(script.author()).api();
         Map<String, Object> draft = draft(script, community, period, clock.instant());
         String path =
-                "/api/v1/proposals/"
-                        + postIdempotently(author, "/api/v1/proposals", draft).text("id");
+                "/api/v1/proposals/" + author.post("/api/v1/proposals", draft).orFail().text("id");
         DemoVote vote = new DemoVote(script, community, path, period);
-        vote.sign(postIdempotently(author, path + "/publish", Map.of()));
+        vote.sign(author.post(path + "/publish", Map.of()).orFail());
         return vote;
     }
 
@@ -72,7 +70,7 @@ final class DemoVote {
         Veto veto = script.veto();
         if (veto != null && Await.until(CLOSES_WITHIN, () -> state().equals("CHALLENGE"))) {
             ApiClient guardian = community.member(veto.by()).api();
-            postIdempotently(guardian, path + "/veto", Map.of("reason", veto.reason()));
+            guardian.post(path + "/veto", Map.of("reason", veto.reason())).orFail();
         }
     }
 
@@ -119,8 +117,7 @@ final class DemoVote {
         if (parentId != null) {
             body.put("parentId", parentId);
         }
-        Reply added =
-                postIdempotently(community.member(comment.by()).api(), path + "/comments", body);
+        Reply added = community.member(comment.by()).api().post(path + "/comments", body).orFail();
         comment.answers().forEach(answer -> comment(answer, added.text("id")));
     }
 
@@ -130,10 +127,5 @@ final class DemoVote {
 
     private ApiClient author() {
         return community.member(script.author()).api();
-    }
-
-    /** Posts with an idempotency key, so that retries are safe. Throws on failure. */
-    static Reply postIdempotently(ApiClient api, String path, Map<String, Object> body) {
-        return api.with("Idempotency-Key", UUID.randomUUID().toString()).post(path, body).orFail();
     }
 }

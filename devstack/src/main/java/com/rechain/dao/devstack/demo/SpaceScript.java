@@ -48,11 +48,7 @@ public record SpaceScript(
      *
      * @param topic the label of the proposals to which it applies; null for all proposals
      */
-    public record Delegation(String from, String to, @Nullable String topic) {
-        boolean countsFor(ProposalScript proposal) {
-            return topic == null || proposal.labels().contains(topic);
-        }
-    }
+    public record Delegation(String from, String to, @Nullable String topic) {}
 
     /** An invitation to, or a join request from, the user with this handle. */
     public record Letter(String handle, String message) {}

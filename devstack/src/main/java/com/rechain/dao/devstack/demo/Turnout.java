@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,7 @@ public final class Turnout {
         List<String> members =
                 new ArrayList<>(space.roster().stream().map(Member::handle).toList());
         members.removeAll(space.delegations().stream().map(Delegation::from).toList());
-        members.removeAll(named(proposal));
+        members.removeAll(namedVoters(proposal));
         List<String> signIn = script.signIn().handles();
         List<String> turn =
                 new ArrayList<>(members.stream().filter(one -> !signIn.contains(one)).toList());
@@ -59,13 +60,7 @@ public final class Turnout {
         return turn;
     }
 
-    private static List<String> named(ProposalScript proposal) {
-        List<String> named = new ArrayList<>();
-        for (Ballots group : proposal.ballots()) {
-            if (group.by() != null) {
-                named.add(group.by());
-            }
-        }
-        return named;
+    private static List<String> namedVoters(ProposalScript proposal) {
+        return proposal.ballots().stream().flatMap(group -> Stream.ofNullable(group.by())).toList();
     }
 }

@@ -2,19 +2,16 @@ package com.rechain.dao.devstack.disturb;
 
 import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.process.FrozenProcesses;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Runs a command while the machine is disturbed, for {@code ./dao test --disturbed}. Exits with the
@@ -24,12 +21,8 @@ import picocli.CommandLine.Spec;
         name = "disturb",
         hidden = true,
         description = "Runs a command while the machine is disturbed.")
-public final class DisturbCommand implements Callable<Integer> {
+public final class DisturbCommand extends ConsoleCommand {
     private static final int SEEDS = 1_000_000;
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Option(
             names = "--seed",
@@ -42,9 +35,7 @@ public final class DisturbCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         long chosen = seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS));
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("Disturbing the machine; repeat with --disturbed=" + chosen);
-        out.flush();
+        console().print("Disturbing the machine; repeat with --disturbed=" + chosen);
         Path folder = Files.createTempDirectory("dao-frozen");
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put(FrozenProcesses.VARIABLE, folder.toString());

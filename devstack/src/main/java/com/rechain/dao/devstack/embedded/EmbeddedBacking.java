@@ -49,7 +49,7 @@ public final class EmbeddedBacking implements BackingServices {
     public void startBesidesDatabases(Progress progress) {
         Parallel.start(
                 () -> progress.timed("kafka", this::startKafka),
-                () -> progress.timed("redis", () -> startAndAwait(redis)));
+                () -> progress.timed("redis", redis::startAndAwait));
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class EmbeddedBacking implements BackingServices {
 
     private void startKafka() {
         kafka.prepare();
-        startAndAwait(kafka.server());
+        kafka.server().startAndAwait();
     }
 
     private void startDatabases() {
@@ -101,11 +101,6 @@ public final class EmbeddedBacking implements BackingServices {
 
     private static void startDatabase(MariaDb mariaDb) {
         mariaDb.prepare();
-        startAndAwait(mariaDb.database().server());
-    }
-
-    private static void startAndAwait(BackingServer server) {
-        server.start();
-        server.awaitReady();
+        mariaDb.database().server().startAndAwait();
     }
 }

@@ -3,13 +3,12 @@ package com.rechain.dao.devstack.embedded;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.binaries.JarFiles;
 import com.rechain.dao.devstack.launch.LaunchException;
+import com.rechain.dao.devstack.launch.ResourceFiles;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import com.rechain.dao.devstack.process.QuickJvm;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -48,8 +47,9 @@ final class KafkaBroker {
     void prepare() {
         try {
             Files.createDirectories(data());
-            Files.writeString(configuration(), filled(ConfigurationFiles.text("kafka.properties")));
-            Files.writeString(logging(), ConfigurationFiles.text("kafka-log4j2.properties"));
+            Files.writeString(
+                    configuration(), filled(ResourceFiles.text(getClass(), "kafka.properties")));
+            Files.writeString(logging(), ResourceFiles.text(getClass(), "kafka-log4j2.properties"));
             Path identity = data().resolve("meta.properties");
             if (Files.notExists(identity)) {
                 Files.writeString(identity, identity());
@@ -72,7 +72,7 @@ final class KafkaBroker {
                 "-Dlog4j2.configurationFile=" + logging(),
                 "-Djava.awt.headless=true",
                 "-cp",
-                classPath(),
+                JarFiles.checkedClassPath(CLASS_PATH, "kafka-broker", "kafka", "the Kafka broker"),
                 "kafka.Kafka",
                 configuration().toString());
     }
@@ -100,21 +100,6 @@ final class KafkaBroker {
                         .putLong(id.getLeastSignificantBits())
                         .array();
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private static String classPath() {
-        try (InputStream in = KafkaBroker.class.getClassLoader().getResourceAsStream(CLASS_PATH)) {
-            if (in == null) {
-                throw new LaunchException(
-                        "The class path of the Kafka broker is missing; build the module"
-                                + " kafka-broker.");
-            }
-            String classPath = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            JarFiles.require("kafka", JarFiles.of(classPath), JarFiles.REDOWNLOAD_ADVICE);
-            return classPath;
-        } catch (IOException e) {
-            throw new LaunchException("Failed to read the class path of the Kafka broker.", e);
-        }
     }
 
     private Path data() {

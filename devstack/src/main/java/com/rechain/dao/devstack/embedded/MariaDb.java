@@ -5,6 +5,7 @@ import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.devstack.launch.LaunchException;
+import com.rechain.dao.devstack.launch.ResourceFiles;
 import com.rechain.dao.devstack.process.LogFile;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import java.io.File;
@@ -56,7 +57,7 @@ final class MariaDb {
     void prepare() {
         try {
             Files.createDirectories(temporary());
-            Files.writeString(configuration(), ConfigurationFiles.text("mariadb.cnf"));
+            Files.writeString(configuration(), ResourceFiles.text(getClass(), "mariadb.cnf"));
             if (Files.notExists(data())) {
                 Path unfinished = Files.createTempDirectory(folder(), "data");
                 bootstrap(unfinished);

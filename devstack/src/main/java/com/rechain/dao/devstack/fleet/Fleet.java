@@ -22,8 +22,6 @@ import java.util.stream.IntStream;
  * stopped, killed, frozen and started again.
  */
 public final class Fleet implements AutoCloseable {
-    private static final Duration READY_LIMIT = Duration.ofMinutes(5);
-
     /** Timeout for writing an AOT cache, tens of megabytes, after a training run. */
     private static final Duration CACHE_LIMIT = Duration.ofMinutes(5);
 
@@ -66,19 +64,15 @@ public final class Fleet implements AutoCloseable {
     }
 
     public void awaitReady() {
-        instances.forEach(instance -> instance.server().awaitReady(READY_LIMIT));
+        instances.forEach(instance -> instance.server().awaitReady());
     }
 
     private static void start(List<ServiceInstance> instances, Progress progress) {
-        List<Runnable> starts =
-                instances.stream()
-                        .map(instance ->
-                                (Runnable)
-                                        () ->
-                                                progress.timed(
-                                                        instance.server().name(),
-                                                        () -> start(instance)))
-                        .toList();
+        List<Runnable> starts = new ArrayList<>();
+        for (ServiceInstance instance : instances) {
+            ProcessServer server = instance.server();
+            starts.add(() -> progress.timed(server.name(), server::startAndAwait));
+        }
         Parallel.start(starts);
     }
 
@@ -102,18 +96,11 @@ public final class Fleet implements AutoCloseable {
 
     /** Ends a training run, and passes the AOT caches to {@code keeper}. */
     public void stopAndKeepCaches(CacheKeeper keeper) {
-        Parallel.run(
-                instances.stream()
-                        .map(instance ->
-                                (Runnable)
-                                        () -> {
-                                            instance.server().process().stop(CACHE_LIMIT);
-                                            keep(instance, keeper);
-                                        })
-                        .toList());
+        Parallel.forEach(instances, instance -> stopAndKeepCache(instance, keeper));
     }
 
-    private void keep(ServiceInstance instance, CacheKeeper keeper) {
+    private void stopAndKeepCache(ServiceInstance instance, CacheKeeper keeper) {
+        instance.server().process().stop(CACHE_LIMIT);
         Path cache = ServiceJvm.trainingOutput(state, instance.service());
         if (Files.notExists(cache)) {
             throw instance.server().process().failure("wrote no AOT cache");
@@ -170,14 +157,8 @@ public final class Fleet implements AutoCloseable {
                 settings.state());
     }
 
-    private static void start(ServiceInstance instance) {
-        instance.server().start();
-        instance.server().awaitReady(READY_LIMIT);
-    }
-
     private static void stop(List<ServiceInstance> instances) {
-        Parallel.run(
-                instances.stream().map(instance -> (Runnable) instance.server()::stop).toList());
+        Parallel.forEach(instances, instance -> instance.server().stop());
     }
 
     private static ServiceInstance instance(

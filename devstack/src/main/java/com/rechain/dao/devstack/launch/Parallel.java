@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,6 +42,11 @@ public final class Parallel {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
+    }
+
+    /** Like {@link #run(List)}, with one task for each item. */
+    public static <T> void forEach(List<T> items, Consumer<T> task) {
+        run(items.stream().<Runnable>map(item -> () -> task.accept(item)).toList());
     }
 
     public static void run(Runnable... tasks) {

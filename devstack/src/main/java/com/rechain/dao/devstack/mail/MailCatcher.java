@@ -7,10 +7,7 @@ import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
 import com.rechain.dao.devstack.process.QuickJvm;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,12 +36,14 @@ public final class MailCatcher {
     }
 
     private static List<String> command(MailPorts ports) {
+        String libraries =
+                JarFiles.checkedClassPath(CLASS_PATH, "devstack", NAME, "the mail catcher");
         return QuickJvm.command(
                 "-Xmx128m",
                 // Silences SLF4J's warning that no logging library is on the class path.
                 "-Dslf4j.internal.verbosity=ERROR",
                 "-cp",
-                ownClasses() + File.pathSeparator + libraries(),
+                ownClasses() + File.pathSeparator + libraries,
                 MailCatcherMain.class.getName(),
                 Integer.toString(ports.smtp()),
                 Integer.toString(ports.page()));
@@ -56,21 +55,6 @@ public final class MailCatcher {
                     MailCatcher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         } catch (URISyntaxException e) {
             throw new LaunchException("Failed to find the classes of the mail catcher.", e);
-        }
-    }
-
-    private static String libraries() {
-        try (InputStream in = MailCatcher.class.getClassLoader().getResourceAsStream(CLASS_PATH)) {
-            if (in == null) {
-                throw new LaunchException(
-                        "The class path of the mail catcher is missing; build the module"
-                                + " devstack.");
-            }
-            String classPath = new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-            JarFiles.require(NAME, JarFiles.of(classPath), JarFiles.REDOWNLOAD_ADVICE);
-            return classPath;
-        } catch (IOException e) {
-            throw new LaunchException("Failed to read the class path of the mail catcher.", e);
         }
     }
 }

@@ -14,7 +14,9 @@ final class Mailbox {
     private long bytes;
     private int received;
 
-    /** @param maxBytes the size limit; the newest mail is kept even if it is larger */
+    /**
+     * @param maxBytes the size limit; the newest mail is kept even if it is larger
+     */
     Mailbox(long maxBytes, Clock clock) {
         this.maxBytes = maxBytes;
         this.clock = clock;

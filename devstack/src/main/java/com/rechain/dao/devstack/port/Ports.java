@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** Finds free TCP ports of the loopback interface, and checks whether a port is in use. */
 public final class Ports {
@@ -24,11 +25,7 @@ public final class Ports {
      * this one runs.
      */
     public static synchronized int[] free(int count) {
-        int[] ports = new int[count];
-        for (int i = 0; i < count; i++) {
-            ports[i] = next();
-        }
-        return ports;
+        return IntStream.range(0, count).map(_ -> next()).toArray();
     }
 
     private static int next() {

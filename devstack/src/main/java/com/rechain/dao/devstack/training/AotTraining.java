@@ -14,7 +14,6 @@ import com.rechain.dao.devstack.mail.MailCatcher;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.workspace.BackingMode;
 import com.rechain.dao.devstack.workspace.Workspace;
-import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -40,13 +39,8 @@ public final class AotTraining {
         this.mail = MailCatcher.server(state, mailPorts);
         this.backing = BackingMode.ofThisMachine(workspace).temporaryServers(workspace, state);
         FleetSettings settings =
-                FleetSettings.of(workspace.root(), state, PortPlan.free())
-                        .withVariable(
-                                ServiceName.PROPOSAL_SERVICE,
-                                "DAO_PROPOSAL_MIN_VOTING_PERIOD",
-                                "PT1S")
-                        .withoutRateLimits()
-                        .withMail(mailPorts.smtp());
+                FleetSettings.shipped(workspace.root(), state, PortPlan.free(), mailPorts.smtp())
+                        .withoutRateLimits();
         FleetSettings trained = adapted.apply(settings);
         this.fleet = Fleet.of(backing, trained);
         this.keeper = keeper;

@@ -3,17 +3,15 @@ package com.rechain.dao.devstack.training;
 import com.rechain.dao.devstack.fleet.AotCache;
 import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.workspace.Console;
+import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Creates the AOT caches of the built services, and replaces existing ones. */
 @Command(
@@ -21,12 +19,8 @@ import picocli.CommandLine.Spec;
         description =
                 "Creates AOT caches from a minute of traffic, so that the services start"
                         + " faster.")
-public final class TrainCommand implements Callable<Integer> {
+public final class TrainCommand extends ConsoleCommand {
     private static final Duration SHORT_TRAFFIC = Duration.ofSeconds(5);
-
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before the call
-    private CommandSpec spec;
 
     @Option(names = "--seconds", description = "Duration of the traffic (${DEFAULT-VALUE}).")
     private int seconds = 60;
@@ -56,7 +50,7 @@ public final class TrainCommand implements Callable<Integer> {
                         .anyMatch(kind -> AotCache.existsForAll(workspace.root(), kind))) {
             return 0;
         }
-        Console console = new Console(spec.commandLine().getOut());
+        Console console = console();
         console.print("Training the services");
         Duration traffic = forTests ? SHORT_TRAFFIC : Duration.ofSeconds(seconds);
         console.timed("total", () -> training(workspace).run(traffic, console));

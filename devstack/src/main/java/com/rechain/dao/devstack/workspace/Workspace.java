@@ -2,12 +2,12 @@ package com.rechain.dao.devstack.workspace;
 
 import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.devstack.container.Containers;
+import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.process.PidFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +58,17 @@ public record Workspace(Path root) {
                 : Optional.empty();
     }
 
+    /** Whether the launcher or any of its child processes runs. */
+    public boolean isRunning() {
+        return launcher().process().isPresent() || !children().isEmpty();
+    }
+
+    public void requireStopped() {
+        if (isRunning()) {
+            throw new LaunchException("REChain DAO is running; stop it with ./dao down first.");
+        }
+    }
+
     public PidFile launcher() {
         return pidFile(LAUNCHER);
     }
@@ -85,7 +96,7 @@ public record Workspace(Path root) {
                     .filter(file -> file.endsWith(PID))
                     .map(file -> file.substring(0, file.length() - PID.length()))
                     .filter(name -> !name.equals(LAUNCHER))
-                    .sorted(Comparator.naturalOrder())
+                    .sorted()
                     .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -54,7 +54,9 @@ class DemoBallotsTest {
         /** The own weight of a voter, and what others have given to them. */
         BigInteger weight(String voter) {
             return space.delegations().stream()
-                    .filter(given -> given.to().equals(voter) && given.countsFor(proposal))
+                    .filter(given -> given.to().equals(voter))
+                    .filter(given ->
+                            given.topic() == null || proposal.labels().contains(given.topic()))
                     .map(given -> ownWeight(given.from()))
                     .reduce(ownWeight(voter), BigInteger::add);
         }

@@ -1,17 +1,18 @@
-package com.rechain.dao.devstack.embedded;
+package com.rechain.dao.devstack.launch;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** Reads the configuration templates of MariaDB and Kafka, which are resources of this package. */
-final class ConfigurationFiles {
+/** Reads text files from the class path. */
+public final class ResourceFiles {
 
-    private ConfigurationFiles() {}
+    private ResourceFiles() {}
 
-    static String text(String name) {
-        try (InputStream in = ConfigurationFiles.class.getResourceAsStream(name)) {
+    /** A relative {@code name} is resolved against the package of {@code owner}. */
+    public static String text(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("missing resource: " + name);
             }
