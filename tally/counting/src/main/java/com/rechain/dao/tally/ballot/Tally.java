@@ -7,6 +7,7 @@ import java.util.Map;
  * The running count of a vote's ballots. Additions and removals are exact and can happen in any
  * order, so any number of writers gets the same tally. A service can store {@link #counters()} and
  * add them up again.
+ *
  * <p>Not safe for use by several threads.
  */
 public sealed interface Tally permits OptionTally, PatternTally, WeightedPatternTally {

@@ -7,6 +7,7 @@ import com.rechain.dao.tally.power.Flow;
 import com.rechain.dao.tally.power.Hop;
 import com.rechain.dao.tally.power.Scope;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -66,19 +67,14 @@ public record Attendance(List<UUID> inPerson, List<UUID> represented, Present pr
      */
     public static Attendance of(
             Map<UUID, BigInteger> own, Map<UUID, UUID> proxies, Set<UUID> there) {
-        List<Flow> flows =
-                proxies.entrySet().stream()
-                        .map(proxy ->
-                                new Flow(
-                                        proxy.getKey(),
-                                        List.of(
-                                                new Hop(
-                                                        proxy.getValue(),
-                                                        new Scope.Space(),
-                                                        Delegation.WHOLE)),
-                                        own.getOrDefault(proxy.getKey(), BigInteger.ZERO)))
-                        .filter(flow -> flow.amount().signum() > 0)
-                        .toList();
+        List<Flow> flows = new ArrayList<>();
+        proxies.forEach((giver, holder) -> {
+            BigInteger weight = own.getOrDefault(giver, BigInteger.ZERO);
+            if (weight.signum() > 0) {
+                Hop hop = new Hop(holder, new Scope.Space(), Delegation.WHOLE);
+                flows.add(new Flow(giver, List.of(hop), weight));
+            }
+        });
         return of(own, flows, there);
     }
 

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 /**
  * The totals that tellers have counted from anonymous paper ballots or raised hands (an "urn"), in
  * the smallest unit of weight.
+ *
  * @param totals one for each option
  * @param blank the weight of blank and spoiled ballots, which counts as cast and abstaining
  */

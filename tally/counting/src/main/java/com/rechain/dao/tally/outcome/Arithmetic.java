@@ -17,6 +17,7 @@ import java.math.BigInteger;
  * denominator (> or ≥) whole × numerator}. Both sides are whole numbers, so nothing is rounded, and
  * anyone can check it by hand. If the measure is a fraction, its denominator goes to the right
  * side.
+ *
  * @param base the name of the measured quantity, such as {@code CAST}
  * @param whole the total of which the share is required; for a fixed amount, the amount itself
  */
@@ -24,11 +25,6 @@ public record Arithmetic(
         String base, Rational measured, BigInteger whole, Fraction share, Comparison comparison) {
 
     private static final Fraction ALL = Fraction.of(1, 1);
-
-    static Arithmetic of(
-            String base, Rational measured, BigInteger whole, Fraction share, Comparison how) {
-        return new Arithmetic(base, measured, whole, share, how);
-    }
 
     /** Compares the participation with the quorum. */
     public static Arithmetic quorum(QuorumRule rule, Measures measures) {
@@ -41,9 +37,9 @@ public record Arithmetic(
                 measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots));
         return switch (rule.threshold()) {
             case Threshold.Amount(BigInteger amount) ->
-                    of(rule.base().code(), measured, amount, ALL, rule.comparison());
+                    new Arithmetic(rule.base().code(), measured, amount, ALL, rule.comparison());
             case Threshold.OfEligible(Fraction share) ->
-                    of(
+                    new Arithmetic(
                             rule.base().code(),
                             measured,
                             measures.eligibleFor(rule.base()),
@@ -58,7 +54,7 @@ public record Arithmetic(
     }
 
     static Arithmetic approval(ApprovalRule rule, Measures measures, Eligibility eligible) {
-        return of(
+        return new Arithmetic(
                 rule.base().code(),
                 measures.inFavour(),
                 measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots)),
@@ -70,9 +66,9 @@ public record Arithmetic(
     public static Arithmetic minimum(MinimumApproval rule, Measures measures) {
         return switch (rule.threshold()) {
             case Threshold.Amount(BigInteger amount) ->
-                    of("FOR", measures.inFavour(), amount, ALL, rule.comparison());
+                    new Arithmetic("FOR", measures.inFavour(), amount, ALL, rule.comparison());
             case Threshold.OfEligible(Fraction share) ->
-                    of(
+                    new Arithmetic(
                             "FOR",
                             measures.inFavour(),
                             measures.eligible().weight(),
@@ -83,7 +79,7 @@ public record Arithmetic(
 
     /** Compares the weight of the veto ballots with the veto threshold. */
     public static Arithmetic veto(VetoRule rule, Measures measures) {
-        return of(
+        return new Arithmetic(
                 rule.base().code(),
                 measures.vetoing(),
                 measures.of(rule.base(), measures.byBallots()),

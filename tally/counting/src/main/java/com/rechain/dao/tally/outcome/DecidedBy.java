@@ -142,16 +142,9 @@ public enum DecidedBy {
                 return BUDGET;
             }
         }
-        return hasAny(spending, "support") ? APPROVAL : NO_SUPPORT;
-    }
-
-    private static boolean hasAny(JsonNode list, String field) {
-        for (JsonNode one : list) {
-            if (isAboveZero(one.path(field))) {
-                return true;
-            }
-        }
-        return false;
+        boolean hasSupport =
+                spending.valueStream().anyMatch(offer -> isAboveZero(offer.path("support")));
+        return hasSupport ? APPROVAL : NO_SUPPORT;
     }
 
     private static boolean isAboveZero(JsonNode number) {

@@ -9,6 +9,7 @@ import java.util.List;
 /**
  * A reason ("ground") why some options did not win. {@link DecidedBy} names one rule for the whole
  * vote, but several can apply. Both are derived from the result, and are not part of it.
+ *
  * @param options counted from 1
  */
 public record Ground(Rule rule, List<Integer> options) {

@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A vote's {@link Decision}, plus whether it was made without decrypting the totals.
+ *
  * @param sealed why the totals of a secret vote were never decrypted, so that all scores are zero;
- * null if they are known
+ *     null if they are known
  */
 public record Ruling(Decision decision, @Nullable Sealed sealed) {
 

@@ -59,10 +59,8 @@ final class TraceJson {
                 .put("overvoted", round.inactive().overvoted().toString())
                 .put("repeated", round.inactive().repeated().toString())
                 .put("skipped", round.inactive().skipped().toString());
-        ArrayNode eliminated = target.putArray("eliminated");
-        round.eliminated().forEach(eliminated::add);
-        ArrayNode elected = target.putArray("elected");
-        round.elected().forEach(elected::add);
+        round.eliminated().forEach(target.putArray("eliminated")::add);
+        round.elected().forEach(target.putArray("elected")::add);
         Trace.Transfer transfer = round.transfer();
         if (transfer != null) {
             target.putObject("transfer")

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * checkpoints. It works like OpenZeppelin's {@code Checkpoints} and {@code Votes}: times ascend, an
  * equal time overwrites, the value before the first checkpoint is 0, and only past values can be
  * read.
+ *
  * <p>Not safe for use by several threads.
+ *
  * @param <T> the points in time
  */
 public final class Checkpoints<T extends Comparable<T>> {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * Follows delegations from every owner, delegate by delegate, up to the depth that the policy
@@ -110,12 +111,10 @@ public final class Flows {
         Map<UUID, Integer> owners = new HashMap<>(flowsPerOwner);
         Map<UUID, Integer> through = new HashMap<>(flowsPerIntermediary);
         step.forEach(flow -> count(flow, owners, through));
+        Predicate<UUID> isWithinLimit = id -> through.getOrDefault(id, 0) <= MOST_THROUGH_ONE;
         return step.stream()
                 .filter(flow -> owners.getOrDefault(flow.ownerId(), 0) <= MOST_PER_OWNER)
-                .filter(flow ->
-                        intermediaries(flow).stream()
-                                .allMatch(delegate ->
-                                        through.getOrDefault(delegate, 0) <= MOST_THROUGH_ONE))
+                .filter(flow -> intermediaries(flow).stream().allMatch(isWithinLimit))
                 .toList();
     }
 

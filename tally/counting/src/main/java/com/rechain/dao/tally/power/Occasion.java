@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * only those of the narrowest scope apply: proposal before topic before space before everything, as
  * in {@code LiquidFeedback} and Snapshot's overriding strategy. Among several topics, the
  * proposal's first matching label wins.
+ *
  * @param proposalId null for any proposal with these labels
  */
 public record Occasion(@Nullable UUID proposalId, List<String> labels) {

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A vote's delegation limits: the longest chain, and the most weight per delegate.
+ *
  * @param depth how many times weight can be passed on; 0 for no delegation
  * @param cap the most that a delegate can receive; null for no limit
  */

@@ -92,6 +92,7 @@ public sealed interface Method {
 
     /**
      * The settings of approval voting.
+     *
      * @param none whether a ballot can approve of nothing
      */
     record Approving(boolean none) implements Method {}
@@ -108,12 +109,14 @@ public sealed interface Method {
 
     /**
      * The settings of quadratic voting, which adds up square roots.
+     *
      * @param normalised whether scores are scaled so that they add up to the weight cast
      */
     record Roots(boolean normalised) implements Method {}
 
     /**
      * The settings of score voting.
+     *
      * @param most the most points that one option can get
      */
     record Scoring(long most) implements Method {
@@ -122,6 +125,7 @@ public sealed interface Method {
 
     /**
      * The settings of the Borda count, which gives points by position.
+     *
      * @param partial whether ballots can leave options out
      * @param equal whether options can share a rank
      */
@@ -144,6 +148,7 @@ public sealed interface Method {
 
     /**
      * The tie-break for options that are level, that is, have equal weight.
+     *
      * @param seed the seed for {@link TieBreak#SEEDED}, published before the vote; otherwise null
      */
     record Level(TieBreak tieBreak, @Nullable String seed) {
@@ -153,8 +158,9 @@ public sealed interface Method {
 
     /**
      * The settings of instant runoff.
+     *
      * @param leaveFirst options that are eliminated before all others, whatever their weight, as
-     * RCTab does with undeclared write-ins
+     *     RCTab does with undeclared write-ins
      */
     record Runoff(
             Marks marks,
@@ -192,6 +198,7 @@ public sealed interface Method {
 
     /**
      * The settings of Copeland's method, which compares options in pairs ("duels").
+     *
      * @param averageSupport whether the average support breaks ties
      * @param normalised whether scores are scaled so that they add up to the weight cast
      */

@@ -58,15 +58,9 @@ public record Approval() implements VotingSystem, SecretSystem {
                     "choice", "list", "A list of option numbers is expected, such as [1,3].");
         }
         TreeSet<Integer> approved = new TreeSet<>();
-        for (JsonNode option : choice) {
-            BallotCheck one = SingleOptionBallots.check(option, options);
-            if (!(one instanceof BallotCheck.Valid(Choice.Option(int index)))) {
-                return one;
-            }
-            if (!approved.add(index)) {
-                return BallotCheck.invalid(
-                        "choice", "duplicate-option", "Option %d is named twice.".formatted(index));
-            }
+        BallotCheck error = SingleOptionBallots.addEach(choice, options, approved);
+        if (error != null) {
+            return error;
         }
         if (approved.isEmpty() && !none) {
             return BallotCheck.invalid(

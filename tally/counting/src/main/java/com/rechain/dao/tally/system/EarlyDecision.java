@@ -59,7 +59,7 @@ final class EarlyDecision {
      */
     static Optional<EarlyEnd> ofLeader(
             Rules rules, Count cast, Rational best, Rational second, Eligibility eligible) {
-        Rational left = Rational.of(left(cast, eligible));
+        Rational left = Rational.of(remainingWeight(cast, eligible));
         Measures current = Measures.ofLeader(cast, best, eligible);
         List<Bars> bars = corners(current).stream().map(corner -> Bars.of(rules, corner)).toList();
         boolean isQuorumUnreachable = bars.stream().noneMatch(bar -> bar.quorum().holds());
@@ -114,7 +114,7 @@ final class EarlyDecision {
      * additional ballot or on all of them.
      */
     private static List<Measures> corners(Measures current) {
-        BigInteger left = left(current.cast(), current.eligible());
+        BigInteger left = remainingWeight(current.cast(), current.eligible());
         long voters = Math.max(0, current.eligible().voters() - current.cast().ballots());
         List<Measures> corners = new ArrayList<>(List.of(current));
         for (Way way : Way.values()) {
@@ -124,7 +124,7 @@ final class EarlyDecision {
         return corners;
     }
 
-    private static BigInteger left(Count cast, Eligibility eligible) {
+    private static BigInteger remainingWeight(Count cast, Eligibility eligible) {
         return eligible.weight().subtract(cast.weight()).max(BigInteger.ZERO);
     }
 

@@ -23,8 +23,9 @@ final class MultiWinnerDecision {
 
     /**
      * The options that a count has chosen.
+     *
      * @param tied the options that are tied for the {@code openSeats}; there are more of them than
-     * seats
+     *     seats
      */
     record Chosen(List<Integer> winners, List<Integer> tied, int open) {
         static Chosen of(List<Integer> winners) {

@@ -14,9 +14,13 @@ import java.util.regex.Pattern;
  * Validates the ballots of systems in which voters give points. A ballot is an object with points
  * by option number, and at least one option must get some. If decimals are allowed, all points are
  * multiplied by the power of ten that makes them whole, which changes no share.
- * @param maxTotal applies after the points were made whole
+ *
+ * @param mostTogether applies after the points were made whole
  */
 record PointBallots(int decimals, long mostEach, long mostTogether) {
+
+    /** The limits of weighted and quadratic votes, in which points split the voter's weight. */
+    static final PointBallots SPLIT_WEIGHT = new PointBallots(4, 10_000, 10_000);
 
     private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,8}");
 

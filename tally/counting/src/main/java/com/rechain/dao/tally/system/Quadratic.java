@@ -26,9 +26,6 @@ import java.util.List;
  */
 public record Quadratic() implements VotingSystem {
 
-    private static final long MAX_POINTS = 10_000;
-    private static final int DECIMALS = 4;
-    private static final PointBallots BALLOTS = new PointBallots(DECIMALS, MAX_POINTS, MAX_POINTS);
     private static final BigInteger SCALE_SQUARED = BigInteger.TEN.pow(36);
 
     @Override
@@ -38,7 +35,7 @@ public record Quadratic() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return BALLOTS.check(choice, options);
+        return PointBallots.SPLIT_WEIGHT.check(choice, options);
     }
 
     @Override

@@ -49,7 +49,9 @@ record RankedBallots(boolean partial, boolean several, boolean empty, boolean ag
         SortedSet<Integer> seen = new TreeSet<>();
         for (JsonNode rank : choice) {
             SortedSet<Integer> named = new TreeSet<>();
-            BallotCheck broken = read(rank, options, named);
+            BallotCheck broken =
+                    SingleOptionBallots.addEach(
+                            rank.isArray() ? rank : List.of(rank), options, named);
             if (broken == null) {
                 broken = checkRank(named, seen);
             }
@@ -60,20 +62,6 @@ record RankedBallots(boolean partial, boolean several, boolean empty, boolean ag
             ranks.add(named);
         }
         return checkAll(ranks, seen, options);
-    }
-
-    private static @Nullable BallotCheck read(
-            JsonNode rank, int options, SortedSet<Integer> named) {
-        for (JsonNode option : rank.isArray() ? rank : List.of(rank)) {
-            BallotCheck one = SingleOptionBallots.check(option, options);
-            if (!(one instanceof BallotCheck.Valid(Choice.Option(int index)))) {
-                return one;
-            }
-            if (!named.add(index)) {
-                return duplicate(index);
-            }
-        }
-        return null;
     }
 
     private @Nullable BallotCheck checkRank(SortedSet<Integer> named, SortedSet<Integer> seen) {
@@ -89,7 +77,7 @@ record RankedBallots(boolean partial, boolean several, boolean empty, boolean ag
         }
         for (int index : named) {
             if (seen.contains(index) && !again) {
-                return duplicate(index);
+                return SingleOptionBallots.duplicate(index);
             }
         }
         return null;
@@ -109,10 +97,5 @@ record RankedBallots(boolean partial, boolean several, boolean empty, boolean ag
                             .formatted(options));
         }
         return new BallotCheck.Valid(new Choice.Ranking(ranks));
-    }
-
-    private static BallotCheck duplicate(int index) {
-        return BallotCheck.invalid(
-                "choice", "duplicate-option", "Option %d is named twice.".formatted(index));
     }
 }

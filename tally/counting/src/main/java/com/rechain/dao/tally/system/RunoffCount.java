@@ -136,12 +136,7 @@ final class RunoffCount {
     private void assignBallot(TransferableBallot ballot) {
         TransferableBallot.Place place = ballot.advance(piles.keySet(), rules.marks());
         if (place == TransferableBallot.Place.WITH_OPTION) {
-            piles.computeIfPresent(
-                    ballot.option(),
-                    (_, pile) -> {
-                        pile.add(ballot);
-                        return pile;
-                    });
+            Objects.requireNonNull(piles.get(ballot.option())).add(ballot);
         } else {
             inactive.add(place, Rational.of(ballot.weight()));
         }

@@ -18,6 +18,7 @@ import com.rechain.dao.tally.rules.DefaultOption;
 import com.rechain.dao.tally.rules.Rules;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -30,7 +31,8 @@ final class SingleWinnerDecision {
 
     /** The options with the highest score, counted from 1; none if no score is above zero. */
     static List<Integer> of(List<Rational> scores) {
-        Rational best = scores.stream().reduce(Rational.ZERO, SingleWinnerDecision::greater);
+        Rational best =
+                scores.stream().reduce(Rational.ZERO, BinaryOperator.maxBy(Rational::compareTo));
         return best.signum() == 0
                 ? List.of()
                 : IntStream.rangeClosed(1, scores.size())
@@ -92,9 +94,5 @@ final class SingleWinnerDecision {
     private static boolean standsForNone(int option, Rules rules, int options) {
         DefaultOption none = rules.provisions().defaultOption();
         return none != null && none.among(options) == option;
-    }
-
-    private static Rational greater(Rational one, Rational other) {
-        return one.compareTo(other) >= 0 ? one : other;
     }
 }

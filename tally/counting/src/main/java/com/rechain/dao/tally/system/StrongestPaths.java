@@ -70,7 +70,9 @@ final class StrongestPaths {
         }
     }
 
-    /** @param in which options take part, counted from 0; the others neither win nor lose */
+    /**
+     * @param in which options take part, counted from 0; the others neither win nor lose
+     */
     static StrongestPaths of(PairSums pairs, Strength measure, IntPredicate in) {
         int n = pairs.options();
         Victory[][] paths = new Victory[n][n];

@@ -60,7 +60,7 @@ final class TieBreaker {
         // The latest round in which two options differ decides between them, so it sorts first.
         Comparator<Trace.Standing> order =
                 Comparator.comparing(Trace.Standing::weight)
-                        .thenComparing(standing -> places.getOrDefault(standing.option(), 0));
+                        .thenComparing(standing -> place(standing.option()));
         List<Trace.Standing> ascending = round.standing().stream().sorted(order).toList();
         Map<Integer, Integer> newPlaces = new HashMap<>();
         int place = 0;

@@ -2,6 +2,7 @@ package com.rechain.dao.tally.system;
 
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.Seeds;
+import com.rechain.dao.tally.rules.TieRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -17,16 +18,11 @@ final class TieResolution {
 
     /** Draws one of the tied options; empty if there is no tie, or the rules do not draw lots. */
     static Optional<Integer> draw(Rules rules, List<Integer> tiedOptions) {
-        return switch (rules.ties()) {
-            case DEFEAT, STATUS_QUO, RUNOFF -> Optional.empty();
-            case SEEDED_DRAW ->
-                    tiedOptions.size() < 2
-                            ? Optional.empty()
-                            : Optional.of(
-                                    Seeds.draw(
-                                            Objects.requireNonNull(rules.provisions().tieSeed()),
-                                            tiedOptions));
-        };
+        if (rules.ties() != TieRule.SEEDED_DRAW || tiedOptions.size() < 2) {
+            return Optional.empty();
+        }
+        String seed = Objects.requireNonNull(rules.provisions().tieSeed());
+        return Optional.of(Seeds.draw(seed, tiedOptions));
     }
 
     /** Draws tied options for {@code places} seats; empty if the rules do not draw lots. */

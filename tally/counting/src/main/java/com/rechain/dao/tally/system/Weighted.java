@@ -26,10 +26,6 @@ import java.util.TreeMap;
  */
 public record Weighted() implements VotingSystem {
 
-    private static final long MAX_POINTS = 10_000;
-    private static final int DECIMALS = 4;
-    private static final PointBallots BALLOTS = new PointBallots(DECIMALS, MAX_POINTS, MAX_POINTS);
-
     @Override
     public SystemName name() {
         return SystemName.WEIGHTED;
@@ -37,7 +33,7 @@ public record Weighted() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return BALLOTS.check(choice, options);
+        return PointBallots.SPLIT_WEIGHT.check(choice, options);
     }
 
     @Override

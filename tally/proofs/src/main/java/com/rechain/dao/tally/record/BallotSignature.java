@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The summary of a wallet's signature that a ballot's receipt contains.
+ *
  * @param hash the SHA-256 of the signature's bytes, in hexadecimal
  * @param block the block at which a contract accepted the signature; null if a key has signed
  */

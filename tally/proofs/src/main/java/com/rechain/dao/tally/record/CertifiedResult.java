@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a vote's certified result document. Its components are the facts that the document states
  * besides the count.
+ *
  * @param endsAt when the vote really ended
  * @param scheduledEndsAt its end as it was published
  */

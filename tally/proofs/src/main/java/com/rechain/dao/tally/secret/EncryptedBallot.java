@@ -44,6 +44,7 @@ public record EncryptedBallot(String credential, List<Ciphertext> choices) {
 
     /**
      * Checks the form, the signature and every proof. This takes about 2 ms for each ciphertext.
+     *
      * @throws BrokenException if one of them is wrong
      */
     public static EncryptedBallot check(Election election, String text) {

@@ -25,7 +25,9 @@ final class BallotCounter {
     private @Nullable Sums urn;
     private long position;
 
-    /** @param placeFormat how the warning names a position, such as {@code line %d} */
+    /**
+     * @param placeFormat how the warning names a position, such as {@code line %d}
+     */
     BallotCounter(Rules rules, Eligibility eligible, int options, String placeFormat) {
         rejected = new RejectedBallots(placeFormat);
         this.eligible = eligible;
@@ -52,8 +54,8 @@ final class BallotCounter {
         return votes.add(choice, count);
     }
 
-    void addUrn(Sums counted) {
-        urn = counted;
+    void addUrn(Sums totals) {
+        urn = totals;
     }
 
     void reject(long place, Count count, Fault broken) {

@@ -50,7 +50,7 @@ final class BltFile {
             sink.accept(new Ballot(amount(token), ranks(), Map.of()));
             token = next();
         }
-        return new Election(names(), seats, withdrawn, 0, notes);
+        return new Election(names(), seats, withdrawn, 0, notes, "");
     }
 
     /** Reads a ballot's weight. After a ballot id, OpenSTV writes 1, and Droop the first rank. */

@@ -21,15 +21,6 @@ record Election(
         List<String> notes,
         String method) {
 
-    Election(
-            List<String> labels,
-            int seats,
-            Set<Integer> withdrawn,
-            int categories,
-            List<String> notes) {
-        this(labels, seats, withdrawn, categories, notes, "");
-    }
-
     /**
      * The ballots of one line.
      *

@@ -176,7 +176,7 @@ final class PrefLibFile {
                 names.firstKey() == 1 && names.lastKey() == names.size()
                         ? List.of()
                         : List.of("The result numbers the alternatives from 1, unlike the file.");
-        return new Election(List.copyOf(names.values()), 1, Set.of(), categories, notes);
+        return new Election(List.copyOf(names.values()), 1, Set.of(), categories, notes, "");
     }
 
     private int number(String text) throws BadFileException {

@@ -1,10 +1,8 @@
 package com.rechain.dao.tally.cli;
 
 import com.rechain.dao.tally.json.CanonicalJson;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -63,11 +61,5 @@ public final class TallyMain {
                     "A vote file has its own rules. Options are for BLT, ABIF and PrefLib files.");
         }
         return VoteFile.count(source);
-    }
-
-    /** The result of a file's text, for tests and other programs. */
-    static String resultOf(String text) throws BadFileException, IOException {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        return CanonicalJson.text(VoteFile.count(() -> new ByteArrayInputStream(utf8)).result());
     }
 }

@@ -93,15 +93,7 @@ final class OpenCommand {
         String ballots = String.format(Locale.ROOT, "%,d", data.counted().size());
         require(
                 expected.map(number -> number.equals(Integer.toString(data.counted().size())))
-                        .orElseGet(() ->
-                                device.person()
-                                        .test(
-                                                "Open the totals of "
-                                                        + ballots
-                                                        + " ballots?"
-                                                        + (memory.isNew()
-                                                                ? " This computer cannot know if you have opened this vote elsewhere; if so, do not."
-                                                                : ""))),
+                        .orElseGet(() -> askToOpen(ballots, memory)),
                 "you have not confirmed that the vote has " + ballots + " ballots");
         memory.remember(group.fingerprint(), sealed.logKey(), proposalId, data.tallyHash());
         platform.call(
@@ -113,6 +105,14 @@ final class OpenCommand {
                                 "decryption",
                                 PartialDecryption.make(data.election(), data.tally(), share)));
         return "Your part for the totals of " + ballots + " ballots is sent.";
+    }
+
+    private boolean askToOpen(String ballots, TrusteeMemory memory) {
+        String warning =
+                memory.isNew()
+                        ? " This computer cannot know if you have opened this vote elsewhere; if so, do not."
+                        : "";
+        return device.person().test("Open the totals of " + ballots + " ballots?" + warning);
     }
 
     private void checkTime(Instant end, Duration within) throws CannotVerifyException {

@@ -21,7 +21,7 @@ record RecoverySheet(TrusteeSeed seed, List<String> facts) {
             Pattern.compile("/trustee#([0-9A-Z]{26})((?:[.][gko][0-9a-f]+)*+)");
 
     static RecoverySheet read(String file) throws CannotVerifyException {
-        String text = VerifyOptions.text(file);
+        String text = VerifyOptions.readTextFile(file);
         Matcher link = LINK.matcher(text);
         boolean hasLink = link.find();
         List<String> facts =

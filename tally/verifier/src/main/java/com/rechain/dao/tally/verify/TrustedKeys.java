@@ -4,6 +4,7 @@ import com.rechain.dao.tally.note.Fingerprint;
 import com.rechain.dao.tally.note.NoteKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The log's public keys from {@code --key}, given in full or as fingerprints. */
@@ -12,15 +13,17 @@ record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
         List<NoteKey> whole = new ArrayList<>();
         List<Fingerprint> fingerprints = new ArrayList<>();
         for (String text : typed) {
-            NoteKey.parse(text.strip()).ifPresent(whole::add);
-            // After a restore, the same key has another name.
-            NoteKey.parse(text.strip()).map(NoteKey::fingerprint).ifPresent(fingerprints::add);
-            Fingerprint.parse(text).ifPresent(fingerprints::add);
-            if (NoteKey.parse(text.strip()).isEmpty() && Fingerprint.parse(text).isEmpty()) {
+            Optional<NoteKey> key = NoteKey.parse(text.strip());
+            Optional<Fingerprint> fingerprint = Fingerprint.parse(text);
+            if (key.isEmpty() && fingerprint.isEmpty()) {
                 throw new CannotVerifyException(
                         text
                                 + " is no verifier key, which has the form name+id+key, and no fingerprint, which has 32 digits and letters.");
             }
+            key.ifPresent(whole::add);
+            // After a restore, the same key has another name.
+            key.map(NoteKey::fingerprint).ifPresent(fingerprints::add);
+            fingerprint.ifPresent(fingerprints::add);
         }
         return new TrustedKeys(whole, fingerprints);
     }

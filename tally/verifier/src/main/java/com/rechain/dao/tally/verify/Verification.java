@@ -45,6 +45,7 @@ final class Verification {
 
     /**
      * The facts about an archive, besides its discrepancies.
+     *
      * @param isLogged whether the log has the vote from its beginning
      * @param isAnchored whether anything from outside the archive ties it to the platform
      * @param isSearched whether the whole log was searched
@@ -109,7 +110,6 @@ final class Verification {
         VoteEntries entries = VoteEntries.check(archive, vote.id(), head.checkpoint(), findings);
         Counted counted = count(archive, vote, head, entries, options.receipts());
         RecordCheck records = counted.records();
-        SecretCheck secret = counted.secret();
         if (counted.ofMeeting().isPresent()) {
             statements
                     .of(vote.id())
@@ -126,27 +126,28 @@ final class Verification {
         }
         options.chain().check(counted.ofToken(), findings);
         options.register().check(archive, findings);
-        Optional<SpaceTrustees> group = Optional.ofNullable(secret).flatMap(SecretCheck::group);
+
         return new Checked(
                 records.isLogged(),
                 vote.hasResult(),
                 anchors.isAnchored(entries) || platform != null,
                 platform != null,
                 vote.rules().token() != null && options.chain().nodes().isEmpty(),
-                Optional.ofNullable(secret)
-                        .filter(_ -> !vote.hasResult())
-                        .flatMap(SecretCheck::data)
-                        .flatMap(data ->
-                                head.signer()
-                                        .map(key ->
-                                                new Sealed(
-                                                        vote,
-                                                        data,
-                                                        group,
-                                                        !counted.staysSealed(),
-                                                        key,
-                                                        records.reliesOnFormat1()))),
+                encryptedTotals(vote, counted, head),
                 statements);
+    }
+
+    private static Optional<Sealed> encryptedTotals(
+            ShownVote vote, Counted counted, CheckpointCheck head) {
+        SecretCheck secret = counted.secret();
+        if (secret == null || vote.hasResult() || secret.data().isEmpty()) {
+            return Optional.empty();
+        }
+        PublicData data = secret.data().orElseThrow();
+        boolean mayBeOpened = !counted.staysSealed();
+        boolean isFormat1 = counted.records().reliesOnFormat1();
+        return head.signer()
+                .map(key -> new Sealed(vote, data, secret.group(), mayBeOpened, key, isFormat1));
     }
 
     private Checked runMeeting(
@@ -166,25 +167,15 @@ final class Verification {
                         options.receipts().stream()
                                 .collect(Collectors.groupingBy(OwnReceipt::proposalId)));
         MeetingCheck.VoteChecks votes =
-                (nested, vote, entries) ->
-                        count(
-                                        nested,
-                                        vote,
-                                        head,
-                                        entries,
-                                        Objects.requireNonNullElse(
-                                                unchecked.remove(vote.id()), List.of()))
-                                .ofMeeting();
-        Map<UUID, VoteEntries> entries =
-                Fields.ofRecords(
-                        new MeetingCheck(
-                                        archive,
-                                        meetingId,
-                                        head.checkpoint(),
-                                        votes,
-                                        statements,
-                                        findings)
-                                ::run);
+                (nested, vote, entries) -> {
+                    List<OwnReceipt> receipts =
+                            Objects.requireNonNullElse(unchecked.remove(vote.id()), List.of());
+                    return count(nested, vote, head, entries, receipts).ofMeeting();
+                };
+        MeetingCheck meeting =
+                new MeetingCheck(
+                        archive, meetingId, head.checkpoint(), votes, statements, findings);
+        Map<UUID, VoteEntries> entries = Fields.ofRecords(meeting::run);
         for (UUID voteId : unchecked.keySet()) {
             if (findings.require(
                     archive.votes().contains(voteId),

@@ -107,14 +107,14 @@ record VerifyOptions(
 
     private static OwnReceipt receipt(String file) throws CannotVerifyException {
         try {
-            return OwnReceipt.parse(text(file));
+            return OwnReceipt.parse(readTextFile(file));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw new CannotVerifyException(file + " is no receipt: " + e.getMessage() + ".");
         }
     }
 
     private static SignedNote checkpoint(String file) throws CannotVerifyException {
-        String text = text(file).strip() + "\n";
+        String text = readTextFile(file).strip() + "\n";
         return InclusionProof.parse(text)
                 .map(InclusionProof::checkpoint)
                 .or(() -> SignedNote.parse(text))
@@ -132,7 +132,7 @@ record VerifyOptions(
     }
 
     /** Reads a text file, also with a byte order mark, in UTF-16, or with Windows line ends. */
-    static String text(String file) throws CannotVerifyException {
+    static String readTextFile(String file) throws CannotVerifyException {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(MAX_FILE);
             boolean isUtf16 = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;

@@ -13,8 +13,10 @@ import com.rechain.dao.tally.outcome.Decision;
 import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.outcome.ResultJson;
 import com.rechain.dao.tally.rules.Rules;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -71,9 +73,15 @@ public final class CommandLine {
         return file.toString();
     }
 
+    /** The canonical result of a vote file's text. */
+    static String resultOf(String text) throws BadFileException, IOException {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return CanonicalJson.text(VoteFile.count(() -> new ByteArrayInputStream(utf8)).result());
+    }
+
     private static ObjectNode count(String file) {
         try {
-            return (ObjectNode) StrictJson.parse(TallyMain.resultOf(file)).orElseThrow();
+            return (ObjectNode) StrictJson.parse(resultOf(file)).orElseThrow();
         } catch (BadFileException | IOException e) {
             throw new AssertionError(e.getMessage(), e);
         }

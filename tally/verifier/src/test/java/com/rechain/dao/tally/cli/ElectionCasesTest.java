@@ -51,12 +51,12 @@ class ElectionCasesTest {
                  "eligible":{"weight":2,"voters":2,%s},"ballots":[]}
                 """;
 
-        assertThatThrownBy(() -> TallyMain.resultOf(file.formatted(method, eligible)))
+        assertThatThrownBy(() -> CommandLine.resultOf(file.formatted(method, eligible)))
                 .hasMessageContaining(message);
     }
 
     private static String count(JsonNode vote) throws BadFileException, IOException {
-        JsonNode result = StrictJson.parse(TallyMain.resultOf(vote.toString())).orElseThrow();
+        JsonNode result = StrictJson.parse(CommandLine.resultOf(vote.toString())).orElseThrow();
         return Stream.concat(
                         Stream.of("/outcome", "/decidedBy", "/winners", "/election/secondRound")
                                 .map(result::at)

@@ -59,7 +59,7 @@ class ElectionFileTest {
                 "3~1,Zoë ~2,Bo ~3,Cy ~9,9,3~4,1,2~3,2~2,3,2"
             })
     void everyFormCountsAsTheVoteFileInEveryEncoding(String file) throws Exception {
-        String expected = TallyMain.resultOf(VOTE) + "\n";
+        String expected = CommandLine.resultOf(VOTE) + "\n";
         assertThat(expected).contains("\"winners\":[2]");
 
         assertThat(run(file, "").out()).isEqualTo(expected);

@@ -73,6 +73,6 @@ class RepresentedTest {
     }
 
     private static JsonNode count(String file) throws BadFileException, IOException {
-        return StrictJson.parse(TallyMain.resultOf(file)).orElseThrow();
+        return StrictJson.parse(CommandLine.resultOf(file)).orElseThrow();
     }
 }

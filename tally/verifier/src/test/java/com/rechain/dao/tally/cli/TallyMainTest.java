@@ -68,7 +68,7 @@ class TallyMainTest {
 
         assertThat(schema().validate(example, InputFormat.JSON)).isEmpty();
         assertThat(schema().validate(RUNOFF, InputFormat.JSON)).isEmpty();
-        assertThat(TallyMain.resultOf(example)).contains("\"outcome\":\"SUCCEEDED\"");
+        assertThat(CommandLine.resultOf(example)).contains("\"outcome\":\"SUCCEEDED\"");
     }
 
     @ParameterizedTest
@@ -87,7 +87,7 @@ class TallyMainTest {
                         .formatted(rules);
 
         assertThat(schema().validate(vote, InputFormat.JSON)).isEmpty();
-        assertThat(TallyMain.resultOf(vote)).contains("\"outcome\":\"SUCCEEDED\"");
+        assertThat(CommandLine.resultOf(vote)).contains("\"outcome\":\"SUCCEEDED\"");
     }
 
     @Test
@@ -99,7 +99,7 @@ class TallyMainTest {
                 """;
 
         assertThat(schema().validate(vote, InputFormat.JSON)).isEmpty();
-        assertThat(TallyMain.resultOf(vote))
+        assertThat(CommandLine.resultOf(vote))
                 .contains("\"minimumApproval\":{\"base\":\"FOR\"")
                 .contains("\"outcome\":\"DEFEATED\"");
     }
@@ -111,8 +111,8 @@ class TallyMainTest {
                 RUNOFF.replace(there, "")
                         .replace("{\"choice\":[2,2]}", there + "{\"choice\":[2,2]}");
 
-        assertThat(TallyMain.resultOf(back).replace("\"ballot\":\"3\"", ""))
-                .isEqualTo(TallyMain.resultOf(RUNOFF).replace("\"ballot\":\"3\"", ""));
+        assertThat(CommandLine.resultOf(back).replace("\"ballot\":\"3\"", ""))
+                .isEqualTo(CommandLine.resultOf(RUNOFF).replace("\"ballot\":\"3\"", ""));
     }
 
     @ParameterizedTest
@@ -196,8 +196,8 @@ class TallyMainTest {
             String written = vote.replaceAll("<([0-9]+)>", form);
 
             assertThat(schema().validate(written, InputFormat.JSON)).isEmpty();
-            assertThat(TallyMain.resultOf(written))
-                    .isEqualTo(TallyMain.resultOf(vote.replaceAll("[<>]", "")))
+            assertThat(CommandLine.resultOf(written))
+                    .isEqualTo(CommandLine.resultOf(vote.replaceAll("[<>]", "")))
                     .contains("\"rejected\":[]", "\"winners\":[1]");
         }
     }
@@ -252,7 +252,7 @@ class TallyMainTest {
         String vote = RUNOFF.replace("\"ballots\":[", "\"ballots\":[" + many);
 
         JsonNode rejected =
-                StrictJson.parse(TallyMain.resultOf(vote)).orElseThrow().path("rejected");
+                StrictJson.parse(CommandLine.resultOf(vote)).orElseThrow().path("rejected");
 
         assertThat(rejected).hasSize(2);
         JsonNode first = rejected.get(0);
@@ -274,7 +274,7 @@ class TallyMainTest {
 
     @Test
     void ballotsAreRequired() {
-        assertThatThrownBy(() -> TallyMain.resultOf("{\"choices\":[\"A\",\"B\"]}"))
+        assertThatThrownBy(() -> CommandLine.resultOf("{\"choices\":[\"A\",\"B\"]}"))
                 .isInstanceOf(BadFileException.class)
                 .hasMessage("ballots: This field is required.");
     }

@@ -66,7 +66,7 @@ class VerifyMainTest {
     void spacesAtTheEndOfALineAreNoPartOfAFile() throws Exception {
         Path file = Files.writeString(folder.resolve("checkpoint"), "a log  \r\n7 \r");
 
-        assertThat(VerifyOptions.text(file.toString())).isEqualTo("a log\n7\n");
+        assertThat(VerifyOptions.readTextFile(file.toString())).isEqualTo("a log\n7\n");
     }
 
     @Test

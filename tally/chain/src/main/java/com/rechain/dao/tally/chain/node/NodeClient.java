@@ -96,18 +96,9 @@ final class NodeClient {
     }
 
     private JsonNode result(String method, Object... params) throws IOException {
-        HttpResponse<byte[]> response =
-                post(
-                        JSON.writeValueAsBytes(
-                                Map.of(
-                                        "jsonrpc",
-                                        "2.0",
-                                        "id",
-                                        REQUEST_ID,
-                                        "method",
-                                        method,
-                                        "params",
-                                        params)));
+        Map<String, Object> request =
+                Map.of("jsonrpc", "2.0", "id", REQUEST_ID, "method", method, "params", params);
+        HttpResponse<byte[]> response = post(JSON.writeValueAsBytes(request));
         int status = response.statusCode();
         if (status != 200) {
             throw NodeErrors.of(status, errorIn(response.body()));

@@ -30,6 +30,7 @@ public final class HolderScanner {
 
     /**
      * The progress of one call of {@link #next}.
+     *
      * @param lastBlock the scan goes on after this block
      * @param addresses senders and recipients, without the zero address
      */

@@ -1,8 +1,8 @@
 package com.rechain.dao.tally.secret.trustee;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedTally;
 import com.rechain.dao.tally.secret.group.BrokenException;
@@ -68,15 +68,8 @@ public record PartialDecryption(List<Point> factors) {
     }
 
     private static String write(Election election, List<Point> factors, List<Proof> proofs) {
-        ObjectNode json =
-                Messages.object()
-                        .set(
-                                "decryption_factors",
-                                election.nest(
-                                        factors,
-                                        factor ->
-                                                JsonNodeFactory.instance.textNode(
-                                                        factor.toString())));
+        JsonNode texts = election.nest(factors, factor -> TextNode.valueOf(factor.toString()));
+        ObjectNode json = Messages.object().set("decryption_factors", texts);
         return json.set("decryption_proofs", election.nest(proofs, Proof::toJson)).toString();
     }
 }

@@ -14,10 +14,10 @@ import com.rechain.dao.tally.secret.group.Point;
 import com.rechain.dao.tally.secret.group.Scalars;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -46,24 +46,15 @@ public record TrusteeSeed(String text) {
         List<BigInteger> coefficients =
                 Stream.generate(Scalars::random).limit(ceremony.threshold()).toList();
         List<Point> published = coefficients.stream().map(Point::of).toList();
-        List<String> secrets =
-                IntStream.range(0, ceremony.certificates().size())
-                        .mapToObj(i ->
-                                signAndEncrypt(
-                                        ceremony.certificates().get(i).encryption(),
-                                        Messages.object()
-                                                .put(
-                                                        "secret",
-                                                        valueAt(i + 1, coefficients).toString())))
-                        .toList();
+        List<String> secrets = new ArrayList<>();
+        for (int i = 0; i < ceremony.certificates().size(); i++) {
+            JsonNode secret =
+                    Messages.object().put("secret", valueAt(i + 1, coefficients).toString());
+            secrets.add(signAndEncrypt(ceremony.certificates().get(i).encryption(), secret));
+        }
+        JsonNode own = Messages.object().set("polynomial", Messages.texts(coefficients));
         ObjectNode json =
-                Messages.object()
-                        .put(
-                                "polynomial",
-                                signAndEncrypt(
-                                        Point.of(decryptionKey()),
-                                        Messages.object()
-                                                .set("polynomial", Messages.texts(coefficients))));
+                Messages.object().put("polynomial", signAndEncrypt(Point.of(decryptionKey()), own));
         json.set("secrets", Messages.texts(secrets));
         json.set(
                 "coefexps",
@@ -147,19 +138,12 @@ public record TrusteeSeed(String text) {
         BigInteger random = Scalars.random();
         Point alpha = Point.of(random);
         Point key = Point.of(Scalars.random());
+        byte[] data = aes(Cipher.ENCRYPT_MODE, key, alpha, signed.getBytes(UTF_8));
         return Messages.object()
                 .put("algorithm", "AES-GCM")
                 .put("alpha", alpha.toString())
                 .put("beta", recipient.times(random).plus(key).toString())
-                .put(
-                        "data",
-                        HexFormat.of()
-                                .formatHex(
-                                        aes(
-                                                Cipher.ENCRYPT_MODE,
-                                                key,
-                                                alpha,
-                                                signed.getBytes(UTF_8))))
+                .put("data", HexFormat.of().formatHex(data))
                 .toString();
     }
 

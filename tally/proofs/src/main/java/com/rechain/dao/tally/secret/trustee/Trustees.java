@@ -105,13 +105,9 @@ public record Trustees(List<Group> groups) {
             List<Integer> owners = group.among(parts.keySet());
             for (int owner : owners) {
                 List<Point> factors = Objects.requireNonNull(parts.get(owner)).factors();
+                BigInteger lagrange = group.factor(owner, owners);
                 for (int i = 0; i < totals.size(); i++) {
-                    totals.set(
-                            i,
-                            totals.get(i)
-                                    .minus(
-                                            factors.get(i)
-                                                    .timesPublic(group.factor(owner, owners))));
+                    totals.set(i, totals.get(i).minus(factors.get(i).timesPublic(lagrange)));
                 }
             }
         }

@@ -214,15 +214,14 @@ public final class ElectorateCheck {
 
     private void checkFlows() {
         Map<UUID, BigInteger> received = sums(DelegatedWeight::target);
-        delegates.forEach((id, delegate) ->
-                findings.require(
-                        delegate.received().equals(received.get(id))
-                                && delegate.sourcesRoot()
-                                        .equals(
-                                                HexFormat.of()
-                                                        .formatHex(delegate.sources().root())),
-                        "The delegations to %s are not those that were frozen.",
-                        id));
+        delegates.forEach((id, delegate) -> {
+            String root = HexFormat.of().formatHex(delegate.sources().root());
+            findings.require(
+                    delegate.received().equals(received.get(id))
+                            && delegate.sourcesRoot().equals(root),
+                    "The delegations to %s are not those that were frozen.",
+                    id);
+        });
         sums(flow -> flow.via().getFirst())
                 .forEach((owner, given) -> {
                     BigInteger own =

@@ -237,18 +237,15 @@ public final class RecordCheck {
     private void checkPage(Archive archive) {
         if (archive.has(ArchiveFile.PAGE)) {
             findings.require(
-                    archive.read(
-                            ArchiveFile.PAGE,
-                            page ->
-                                    page.equals(
-                                            ArchivePage.of(
-                                                    vote.title(),
-                                                    vote.body(),
-                                                    Fields.json(vote.document()),
-                                                    weightDecimals()))),
+                    archive.read(ArchiveFile.PAGE, page -> page.equals(expectedPage())),
                     "%s does not show this vote as it is.",
                     ArchiveFile.PAGE.path());
         }
+    }
+
+    private String expectedPage() {
+        JsonNode result = Fields.json(vote.document());
+        return ArchivePage.of(vote.title(), vote.body(), result, weightDecimals());
     }
 
     void compare(Logged record, String field, Object shown, String what) {

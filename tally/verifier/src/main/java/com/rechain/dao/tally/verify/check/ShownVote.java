@@ -14,6 +14,7 @@ import java.util.UUID;
 /**
  * The platform's claims about a vote, read from its archive. The checks compare them with the
  * public log.
+ *
  * @param outcome the outcome that lists show
  * @param frame the vote's ids, options, rules and times
  * @param document the certified result, byte for byte

@@ -67,7 +67,7 @@ final class ItemCheck {
         }
         String question =
                 opened.has("baseHash")
-                        ? amendment(opened, vote)
+                        ? checkAmendment(opened, vote)
                         : opened.has("secondRoundOf")
                                 ? checkSecondRound(opened, vote)
                                 : checkMotion(vote);
@@ -156,7 +156,7 @@ final class ItemCheck {
         return "motion";
     }
 
-    private String amendment(JsonNode opened, ShownVote vote) {
+    private String checkAmendment(JsonNode opened, ShownVote vote) {
         Rules rules = vote.rules();
         String newHash = hash(vote, Fields.texts(opened, "newChoices"));
         requireText(Fields.text(opened, "baseHash"));

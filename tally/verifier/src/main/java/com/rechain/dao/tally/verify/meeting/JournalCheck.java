@@ -82,8 +82,8 @@ final class JournalCheck {
     }
 
     void check(MeetingVote vote) {
-        JournalFile atStart = known(vote, Kind.ELECTORATE, vote.start());
-        JournalFile atEnd = known(vote, Kind.ATTENDED, vote.end());
+        JournalFile atStart = journalUsedBy(vote, Kind.ELECTORATE, vote.start());
+        JournalFile atEnd = journalUsedBy(vote, Kind.ATTENDED, vote.end());
         Map<UUID, UUID> proxies = atStart.journal().proxiesAt(vote.start());
         Set<UUID> in = atEnd.journal().inDuring(vote.start(), vote.end());
         checkProxies(vote, proxies);
@@ -112,7 +112,7 @@ final class JournalCheck {
     }
 
     /** Returns the journal prefix that a record used, and checks that it omits no earlier line. */
-    private JournalFile known(MeetingVote vote, Kind kind, Instant until) {
+    private JournalFile journalUsedBy(MeetingVote vote, Kind kind, Instant until) {
         int named = vote.records().field(kind, "journalLines").asInt(-1);
         int size = Math.clamp(named, 0, file.size());
         findings.require(

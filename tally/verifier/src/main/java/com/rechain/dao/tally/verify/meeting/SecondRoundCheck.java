@@ -35,16 +35,11 @@ final class SecondRoundCheck {
         JsonNode result = Fields.json(first.document());
         Rules rules = first.rules();
         boolean lacksMajority = result.path("election").has("secondRound");
+        JsonNode advancing = result.at(lacksMajority ? "/election/secondRound" : "/tied");
         return isDue(first)
                 && second.title().equals(first.title())
                 && second.body().equals(first.body())
-                && second.frame()
-                        .choices()
-                        .equals(
-                                choices(
-                                        first,
-                                        result.at(
-                                                lacksMajority ? "/election/secondRound" : "/tied")))
+                && second.frame().choices().equals(choices(first, advancing))
                 && second.rules().toJson().equals(rulesAfter(rules, result));
     }
 

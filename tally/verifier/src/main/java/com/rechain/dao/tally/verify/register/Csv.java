@@ -32,11 +32,7 @@ final class Csv {
 
     private Csv() {}
 
-    /**
-     * A row that is not empty.
-     *
-     * @param isOpen whether it has a quote that is not closed
-     */
+    /** A row that is not empty. */
     record Row(int line, List<String> cells, boolean isOpen) {
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";

@@ -131,11 +131,7 @@ final class PeopleFile {
 
     private static List<Person> weighed(List<Person> people, List<BigDecimal> weights) {
         return IntStream.range(0, people.size())
-                .mapToObj(at -> {
-                    Person one = people.get(at);
-                    return new Person(
-                            one.line(), one.id(), one.name(), one.email(), weights.get(at));
-                })
+                .mapToObj(at -> people.get(at).withWeight(weights.get(at)))
                 .toList();
     }
 }

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Person(int line, String id, String name, String email, @Nullable BigDecimal weight) {
 
+    Person withWeight(BigDecimal newWeight) {
+        return new Person(line, id, name, email, newWeight);
+    }
+
     String label() {
         return Stream.of(name, email).filter(text -> !text.isEmpty()).findFirst().orElse(id);
     }

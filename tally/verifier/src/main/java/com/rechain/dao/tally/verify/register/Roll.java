@@ -84,21 +84,7 @@ record Roll(UUID voteId, String title, Instant endsAt, boolean countsHeads, List
         Map<String, Status> statuses = statuses(archive);
         List<Voter> voters = new ArrayList<>();
         int decimals = Math.clamp(frozen.path("weightDecimals").asInt(), 0, 99);
-        each(
-                archive,
-                ArchiveFile.ELECTORATE,
-                leaf ->
-                        voters.add(
-                                new Voter(
-                                        leaf.path("voterId").asText(),
-                                        leaf.path("address").asText(),
-                                        new BigDecimal(
-                                                        new BigInteger(
-                                                                leaf.path("ownWeight").asText()),
-                                                        decimals)
-                                                .stripTrailingZeros(),
-                                        Status.NOT_VOTED,
-                                        false)));
+        each(archive, ArchiveFile.ELECTORATE, leaf -> voters.add(voter(leaf, decimals)));
         int firstInvitee = voters.size() - frozen.path("invitees").asInt();
         for (int at = 0; at < voters.size(); at++) {
             Voter leaf = voters.get(at);
@@ -112,11 +98,9 @@ record Roll(UUID voteId, String title, Instant endsAt, boolean countsHeads, List
                             statuses.getOrDefault(id, leaf.status()),
                             at >= firstInvitee && id.equals(leaf.id())));
         }
-        frozen.path("excluded")
-                .forEach(id ->
-                        voters.add(
-                                new Voter(
-                                        id.asText(), "", BigDecimal.ZERO, Status.EXCLUDED, false)));
+        for (JsonNode id : frozen.path("excluded")) {
+            voters.add(new Voter(id.asText(), "", BigDecimal.ZERO, Status.EXCLUDED, false));
+        }
         ShownVote vote = ShownVote.read(archive);
         return new Roll(
                 vote.id(),
@@ -124,6 +108,13 @@ record Roll(UUID voteId, String title, Instant endsAt, boolean countsHeads, List
                 vote.frame().endsAt(),
                 vote.rules().oneMemberOneVote(),
                 voters);
+    }
+
+    private static Voter voter(JsonNode leaf, int decimals) {
+        String id = leaf.path("voterId").asText();
+        BigInteger units = new BigInteger(leaf.path("ownWeight").asText());
+        BigDecimal weight = new BigDecimal(units, decimals).stripTrailingZeros();
+        return new Voter(id, leaf.path("address").asText(), weight, Status.NOT_VOTED, false);
     }
 
     private static Map<String, Status> statuses(Archive archive) {

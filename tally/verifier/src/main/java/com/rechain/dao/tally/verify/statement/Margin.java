@@ -89,9 +89,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
         DefaultOption noneOfTheOthers = rules.provisions().defaultOption();
         if (result.has("sealed")
                 || rules.provisions().survey()
-                || (noneOfTheOthers != null
-                        && (noneOfTheOthers.quorum() != null
-                                || !noneOfTheOthers.majorities().isEmpty()))) {
+                || (noneOfTheOthers != null && noneOfTheOthers.isHurdle())) {
             return Optional.empty();
         }
         return switch (rules.system()) {

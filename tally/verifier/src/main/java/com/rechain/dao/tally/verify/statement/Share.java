@@ -4,6 +4,7 @@ import java.math.BigInteger;
 
 /**
  * The weight and size of a group of voters, such as those who voted on paper.
+ *
  * @param members how many voters own this weight, for a quorum that counts heads
  */
 public record Share(BigInteger weight, long members) {

@@ -12,6 +12,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.json.UnicodeText;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.BallotSignature;
+import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
@@ -161,19 +162,12 @@ final class SignatureCheck {
                         reason,
                         receipt.ballot().revision(),
                         contentHash);
-        Signed signed =
-                new Signed(
-                        Fields.id(stored, "voterId"),
-                        voter,
-                        new TokenBallot(
-                                        ballot,
-                                        Objects.requireNonNull(vote.rules().token()),
-                                        vote.frame().startsAt())
-                                .withShares(
-                                        vote.rules().system(),
-                                        receipt.choice(),
-                                        vote.frame().choices()),
-                        signature);
+        TokenRule rule = Objects.requireNonNull(vote.rules().token());
+        TokenBallot withToken =
+                new TokenBallot(ballot, rule, vote.frame().startsAt())
+                        .withShares(
+                                vote.rules().system(), receipt.choice(), vote.frame().choices());
+        Signed signed = new Signed(Fields.id(stored, "voterId"), voter, withToken, signature);
         if (block == null) {
             ofKeys.add(signed);
         } else {
