@@ -31,9 +31,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /**
- * {@code ./dao bench}: runs benchmarks (rows) together with the peers they are compared with,
- * prints a table and keeps the results. Exits with 0 if everything was measured, even if targets
- * were missed, with 1 if a row failed, and with 2 for a wrong argument.
+ * {@code ./dao bench}: runs benchmarks, which the command line calls rows, and the baselines
+ * (peers) they are compared with. Prints a table and keeps the results. Exits with 0 if everything
+ * was measured, even if targets were missed, with 1 if a benchmark failed, and with 2 for a wrong
+ * argument.
  */
 @Command(name = "bench", description = "Runs benchmarks and compares them with their peers.")
 public final class Bench implements PerfCommand {

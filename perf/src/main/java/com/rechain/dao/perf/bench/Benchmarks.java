@@ -98,7 +98,6 @@ final class Benchmarks {
                         .toList();
     }
 
-    /** A table of the rows and their goals. */
     static Table table() {
         Table table = new Table("row", "figure", "goal", "peer");
         for (Benchmark row : ALL) {

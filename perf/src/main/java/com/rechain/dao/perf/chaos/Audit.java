@@ -40,11 +40,11 @@ record Audit(Testbed testbed, EventLog events, boolean plantsLoss) {
             Voters voters = round.voters();
             return new Object[] {
                 round.fault(),
-                Integer.toString(voters.operations()),
-                Long.toString(voters.intents().stream().filter(Intent::acknowledged).count()),
-                Integer.toString(findings.lost()),
-                Integer.toString(findings.doubled()),
-                Integer.toString(voters.errors()),
+                voters.operations(),
+                voters.intents().stream().filter(Intent::acknowledged).count(),
+                findings.lost(),
+                findings.doubled(),
+                voters.errors(),
                 round.recovery()
                         .map(time -> "%.1f s".formatted(time.toMillis() / 1e3))
                         .orElse("never")

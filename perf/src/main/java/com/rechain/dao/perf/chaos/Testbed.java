@@ -82,7 +82,6 @@ final class Testbed implements AutoCloseable {
                 .server();
     }
 
-    /** The folder with the data of the primary. */
     Path primaryData() {
         return platform.folder(primary.server().name()).resolve("data");
     }

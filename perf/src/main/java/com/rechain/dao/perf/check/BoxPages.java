@@ -65,7 +65,6 @@ final class BoxPages {
         }
     }
 
-    /** Passes each page of boxes, keyed by id, to the consumer. */
     void forEachPage(Consumer<Map<UUID, Box>> consumer) {
         List<Box> page = voting.list(SELECT, this::box, new UUID(0, 0));
         while (!page.isEmpty()) {

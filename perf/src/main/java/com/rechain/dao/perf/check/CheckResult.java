@@ -28,7 +28,6 @@ final class CheckResult {
         }
     }
 
-    /** Checks that two values are equal. */
     void checkEqual(Object what, Object expected, Object actual) {
         looked++;
         if (!expected.equals(actual)) {

@@ -69,24 +69,21 @@ final class ElectorateChecks {
     }
 
     private record Ready(
-            UUID id, UUID spaceId, Instant at, long voters, BigInteger total, String root) {}
+            UUID id, UUID spaceId, Instant at, long voters, BigInteger total, String root) {
+        static Ready of(ResultSet row) throws SQLException {
+            return new Ready(
+                    Columns.id(row, 1),
+                    Columns.id(row, 2),
+                    Objects.requireNonNull(Columns.time(row, 3)),
+                    row.getLong(4),
+                    Columns.number(row, 5),
+                    HexFormat.of().formatHex(row.getBytes(6)));
+        }
+    }
 
     private void check(Map<UUID, Box> boxes) {
         Map<UUID, Ready> ready = new HashMap<>();
-        List<UUID> ids = List.copyOf(boxes.keySet());
-        voting.eachIn(
-                READY,
-                ids,
-                row ->
-                        ready.put(
-                                Columns.id(row, 1),
-                                new Ready(
-                                        Columns.id(row, 1),
-                                        Columns.id(row, 2),
-                                        Objects.requireNonNull(Columns.time(row, 3)),
-                                        row.getLong(4),
-                                        Columns.number(row, 5),
-                                        HexFormat.of().formatHex(row.getBytes(6)))));
+        voting.eachIn(READY, boxes.keySet(), row -> ready.put(Columns.id(row, 1), Ready.of(row)));
         for (Ready electorate : ready.values()) {
             boolean delegated = Objects.requireNonNull(boxes.get(electorate.id())).delegated();
             check(electorate, delegated ? received(electorate.id()) : Map.of());

@@ -5,7 +5,6 @@ import com.rechain.dao.perf.text.Numbers;
 /** The ratio candidate : base, and the interval that contains the true ratio. */
 public record ConfidenceInterval(double low, double ratio, double high) {
 
-    /** Whether the whole interval is above or below 1. */
     boolean excludesOne() {
         return low > 1 || high < 1;
     }

@@ -58,7 +58,6 @@ public final class DiagnoseCommand implements PerfCommand {
         return Diagnosis.of(figures(run), healthyBeside(run));
     }
 
-    /** The figures of the run in a folder. */
     public static Figures figures(Path run) throws IOException {
         Map<String, Double> figures =
                 new TreeMap<>(FigureSheet.of(new ObservationWindow(Timeline.read(run))).all());

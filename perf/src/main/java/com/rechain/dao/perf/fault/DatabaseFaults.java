@@ -42,13 +42,11 @@ public final class DatabaseFaults {
                         "ALTER TABLE voting.ballot ADD INDEX %s (%s)".formatted(index, columns));
     }
 
-    /** Stops the replica from applying changes. */
     public static AutoCloseable stopReplication(Database replica) {
         Sql.on(replica).execute("STOP SLAVE SQL_THREAD");
         return () -> Sql.on(replica).execute("START SLAVE SQL_THREAD");
     }
 
-    /** Delays replication by six seconds. */
     public static AutoCloseable delayReplication(Database replica) throws SQLException {
         ReplicaDelay.set(replica, SECONDS_BEHIND);
         awaitStatus(

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 /**
  * One call of {@code ./dao perf run}: prepares a platform and its data, then runs each test with
@@ -178,7 +179,7 @@ final class Lab {
         return community.openProposals(most, "For reads");
     }
 
-    private int maxOf(java.util.function.ToIntFunction<RequiredData> size) {
+    private int maxOf(ToIntFunction<RequiredData> size) {
         return loadCases.stream()
                 .mapToInt(loadCase -> size.applyAsInt(loadCase.data()))
                 .max()

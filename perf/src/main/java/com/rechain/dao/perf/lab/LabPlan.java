@@ -20,7 +20,6 @@ record LabPlan(List<Step> steps) {
     /** One test with one tool. */
     record Step(LoadCase cell, LoadTool tool) {}
 
-    /** Every test with every tool. */
     static LabPlan full(List<LoadCase> cells, List<LoadTool> tools) {
         List<Step> steps = new ArrayList<>();
         cells.forEach(cell -> tools.forEach(tool -> steps.add(new Step(cell, tool))));

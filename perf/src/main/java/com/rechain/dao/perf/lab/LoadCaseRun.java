@@ -39,7 +39,6 @@ record LoadCaseRun(
         RunFolder folder) {
     private static final long TOOL_START_SECONDS = 60;
 
-    /** The job file for a script that runs {@code cell}. */
     static LoadJob jobFor(
             Platform platform,
             Scenarios scenarios,

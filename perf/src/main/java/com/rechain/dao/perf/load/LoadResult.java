@@ -79,17 +79,14 @@ public record LoadResult(
         return statuses().values().stream().mapToLong(Long::longValue).sum() - succeeded();
     }
 
-    /** The latency percentile in milliseconds. */
     public double millis(double percent) {
         return all().millis(percent);
     }
 
-    /** CPU time of the generator per request, in microseconds. */
     public double generatorMicros() {
         return sent == 0 ? 0 : generatorCpu.toNanos() / 1e3 / sent;
     }
 
-    /** The rate at which requests were sent. */
     public double sentRate() {
         return sent < 2 ? intendedRate : (sent - 1) * 1e9 / Math.max(1, sending.toNanos());
     }

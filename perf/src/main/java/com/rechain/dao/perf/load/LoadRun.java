@@ -26,7 +26,6 @@ final class LoadRun {
         nanosBetween = 1e9 / rate;
     }
 
-    /** Sends a request. */
     @FunctionalInterface
     interface Sender {
         void send(long number, long dueAt);

@@ -162,7 +162,6 @@ public final class OpenLoop implements AutoCloseable {
         return lost;
     }
 
-    /** Closes all connections. */
     @Override
     public void close() {
         all.forEach(Connection::close);

@@ -44,33 +44,27 @@ public final class PlannedRequest {
         this.listener = listener;
     }
 
-    /** A GET request without a token. */
     public static PlannedRequest get(String path) {
         return new PlannedRequest("GET", path, Map.of(), null);
     }
 
-    /** A GET request with an access token. */
     public static PlannedRequest get(String path, String accessToken) {
         return new PlannedRequest(
                 "GET", path, Map.of("Authorization", "Bearer " + accessToken), null);
     }
 
-    /** A PUT request with {@code json} and an access token. */
     public static PlannedRequest put(String path, String accessToken, String json) {
         return new PlannedRequest("PUT", path, bearer(accessToken), json);
     }
 
-    /** A POST request with {@code json} and an access token. */
     public static PlannedRequest post(String path, String accessToken, String json) {
         return new PlannedRequest("POST", path, bearer(accessToken), json);
     }
 
-    /** A POST request with {@code json} and without a token. */
     public static PlannedRequest post(String path, String json) {
         return new PlannedRequest("POST", path, Map.of("Content-Type", "application/json"), json);
     }
 
-    /** A POST request with a file and an access token. */
     public static PlannedRequest upload(
             String path, String accessToken, String contentType, byte[] file) {
         Map<String, String> headers =
@@ -88,7 +82,6 @@ public final class PlannedRequest {
         return new PlannedRequest(method, path, headers, body, kind, listener);
     }
 
-    /** Whether it asks for server-sent events. */
     boolean isStream() {
         return EVENTS.equals(headers.get("Accept"));
     }

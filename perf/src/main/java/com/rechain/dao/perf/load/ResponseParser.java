@@ -54,7 +54,6 @@ final class ResponseParser {
         return expecting == Expecting.NOTHING;
     }
 
-    /** Prepares for the next response. */
     void reset() {
         expecting = Expecting.HEAD;
         headLength = 0;

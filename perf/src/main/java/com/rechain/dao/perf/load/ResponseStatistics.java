@@ -23,27 +23,23 @@ public final class ResponseStatistics {
         other.byStatus.forEach((status, latency) -> histogram(status).add(latency));
     }
 
-    /** The latency of all responses. */
     public Histogram latency() {
         Histogram all = empty();
         byStatus.values().forEach(all::add);
         return all;
     }
 
-    /** The latency of the responses with this status. */
     public Histogram latency(int status) {
         Histogram some = empty();
         some.add(byStatus.getOrDefault(status, empty()));
         return some;
     }
 
-    /** The number of responses by status. */
     public Map<Integer, Long> statuses() {
         return byStatus.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().getTotalCount()));
     }
 
-    /** The latency percentile in milliseconds. */
     public double millis(double percent) {
         return latency().getValueAtPercentile(percent) / 1e3;
     }

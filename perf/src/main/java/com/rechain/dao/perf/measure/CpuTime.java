@@ -74,14 +74,12 @@ public record CpuTime(Map<String, Long> nanos) {
         }
     }
 
-    /** The time used since {@code before}. */
     public CpuTime since(CpuTime before) {
         Map<String, Long> used = new TreeMap<>();
         nanos.forEach((name, now) -> used.put(name, now - before.nanos.getOrDefault(name, 0L)));
         return new CpuTime(used);
     }
 
-    /** CPU time of all processes per request, in microseconds. */
     public double microsPer(long requests) {
         long sum = nanos.values().stream().mapToLong(Long::longValue).sum();
         return requests == 0 ? 0 : sum / 1e3 / requests;

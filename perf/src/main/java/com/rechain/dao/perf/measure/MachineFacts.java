@@ -9,7 +9,6 @@ import java.util.List;
 public record MachineFacts(
         int processors, String processor, long memoryMebibytes, String kernel, String java) {
 
-    /** Describes this machine. */
     public static MachineFacts here() {
         return new MachineFacts(
                 Runtime.getRuntime().availableProcessors(),

@@ -30,16 +30,12 @@ public final class Profiler implements AutoCloseable {
      */
     public static Profiler start(Map<String, Long> pids, Path folder, String row)
             throws IOException {
-        Map<String, Long> jvms = new LinkedHashMap<>();
-        for (Map.Entry<String, Long> entry : pids.entrySet()) {
-            if (isJvm(entry.getValue())) {
-                jvms.put(entry.getKey(), entry.getValue());
-            }
-        }
+        Map<String, Long> jvms = new LinkedHashMap<>(pids);
+        jvms.values().removeIf(pid -> !isJvm(pid));
         Files.createDirectories(folder);
         Profiler profiler = new Profiler(jvms, folder, row);
         for (long pid : jvms.values()) {
-            execute("start", "-e", EVENT, Long.toString(pid));
+            AsyncProfilerLoader.executeProfiler("start", "-e", EVENT, Long.toString(pid));
         }
         return profiler;
     }
@@ -50,8 +46,10 @@ public final class Profiler implements AutoCloseable {
             String pid = Long.toString(jvm.getValue());
             Path base = folder.resolve(row + "-" + jvm.getKey());
             // "dump" writes and continues, "stop" writes and ends.
-            execute("dump", "-o", "collapsed", "-f", base + ".collapsed", pid);
-            execute("stop", "-o", "flamegraph", "-f", base + ".html", pid);
+            AsyncProfilerLoader.executeProfiler(
+                    "dump", "-o", "collapsed", "-f", base + ".collapsed", pid);
+            AsyncProfilerLoader.executeProfiler(
+                    "stop", "-o", "flamegraph", "-f", base + ".html", pid);
         }
         System.out.println("  Profiles are in " + folder);
     }
@@ -63,9 +61,5 @@ public final class Profiler implements AutoCloseable {
         } catch (IOException _) {
             return false;
         }
-    }
-
-    private static void execute(String... arguments) throws IOException {
-        AsyncProfilerLoader.executeProfiler(arguments);
     }
 }

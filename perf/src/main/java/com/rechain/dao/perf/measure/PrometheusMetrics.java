@@ -66,7 +66,6 @@ public record PrometheusMetrics(Map<String, Double> series) {
         return new PrometheusMetrics(grown);
     }
 
-    /** Whether there is a series with this name. */
     public boolean has(String name) {
         return series.keySet().stream().anyMatch(key -> isOf(key, name));
     }

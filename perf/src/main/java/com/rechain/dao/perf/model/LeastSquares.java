@@ -1,7 +1,8 @@
 package com.rechain.dao.perf.model;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Linear least squares with non-negative coefficients, for models with few columns. */
 final class LeastSquares {
@@ -28,13 +29,7 @@ final class LeastSquares {
     }
 
     private static List<Integer> columnsOf(int set, int columns) {
-        List<Integer> chosen = new ArrayList<>();
-        for (int i = 0; i < columns; i++) {
-            if ((set >> i & 1) == 1) {
-                chosen.add(i);
-            }
-        }
-        return chosen;
+        return IntStream.range(0, columns).filter(i -> (set >> i & 1) == 1).boxed().toList();
     }
 
     /** Solves the normal equations of the chosen columns; the other coefficients are zero. */
@@ -88,14 +83,9 @@ final class LeastSquares {
         system[largest] = swapped;
     }
 
+    /** False for NaN too, which linearly dependent columns give. */
     private static boolean allNonNegative(double[] coefficients) {
-        for (double coefficient : coefficients) {
-            // Linearly dependent columns give NaN.
-            if (!(coefficient >= 0)) {
-                return false;
-            }
-        }
-        return true;
+        return Arrays.stream(coefficients).allMatch(coefficient -> coefficient >= 0);
     }
 
     private static double error(double[][] rows, double[] values, double[] coefficients) {

@@ -12,7 +12,6 @@ import java.util.List;
  * @param coherence cost of the data exchange between each pair
  */
 public record ScalabilityLaw(double alone, double contention, double coherence) {
-    /** The smallest number of points for a fit. */
     public static final int MIN_POINTS = 4;
 
     /** A measured point: the throughput of {@code n} parallel requests. */

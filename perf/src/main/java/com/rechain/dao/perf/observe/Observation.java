@@ -56,7 +56,6 @@ public record Observation(Instant at, Map<String, Map<String, Double>> sources) 
                 .filter(Double::isFinite);
     }
 
-    /** The name of a figure without its labels. */
     public static String nameOf(String key) {
         int brace = key.indexOf('{');
         return brace < 0 ? key : key.substring(0, brace);

@@ -62,7 +62,6 @@ public final class ObservationWindow {
         return new ObservationWindow(observations.subList(0, Math.min(end, observations.size())));
     }
 
-    /** The last part of this window. */
     public ObservationWindow last(double share) {
         int start = (int) Math.round(observations.size() * (1 - share));
         return new ObservationWindow(
@@ -100,7 +99,6 @@ public final class ObservationWindow {
         return count == 0 ? 0 : delta(source, name + "_sum", labels) / count;
     }
 
-    /** All values of a label. */
     public Set<String> labels(String source, String name, String label) {
         return observations.stream()
                 .map(observation -> observation.sources().getOrDefault(source, Map.of()))

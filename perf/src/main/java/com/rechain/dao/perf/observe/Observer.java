@@ -63,7 +63,6 @@ public final class Observer implements AutoCloseable {
         return new ObservationWindow(Timeline.read(folder));
     }
 
-    /** Adds a process to the observed sources. */
     public void watch(String name, long pid) {
         watch(MetricSource.ofProcess(name, pid));
     }

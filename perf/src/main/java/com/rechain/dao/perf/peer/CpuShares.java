@@ -24,10 +24,7 @@ public final class CpuShares implements AutoCloseable {
      * @throws MissingToolException if this user may not create cgroups
      */
     public static CpuShares require() throws MissingToolException {
-        return in(Path.of("/sys/fs/cgroup"));
-    }
-
-    static CpuShares in(Path mount) throws MissingToolException {
+        Path mount = Path.of("/sys/fs/cgroup");
         boolean isVersion1 = Files.exists(mount.resolve("cpu/cpu.cfs_quota_us"));
         Path root = isVersion1 ? mount.resolve("cpu") : mount;
         if (!Files.isWritable(root.resolve(PROCESSES))) {

@@ -11,7 +11,6 @@ public final class MissingToolException extends Exception {
         this.sentence = sentence;
     }
 
-    /** Names the program and how to install it. */
     public String sentence() {
         return sentence;
     }

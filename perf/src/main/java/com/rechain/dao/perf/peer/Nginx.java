@@ -93,7 +93,6 @@ public final class Nginx implements AutoCloseable {
         return address;
     }
 
-    /** The process id of the worker. */
     public long workerPid() {
         return process.descendants().findFirst().orElseThrow().pid();
     }

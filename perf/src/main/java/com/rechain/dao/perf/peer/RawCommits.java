@@ -6,19 +6,18 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Measures the database's rate of durable commits without our services, as a baseline. Each
  * connection repeatedly inserts and commits a row of a ballot's size on the platform's own server.
  */
-public final class RawCommits {
+public record RawCommits(Database database) {
     private static final String CREATE =
             """
             CREATE TABLE raw_commit (
@@ -32,42 +31,30 @@ public final class RawCommits {
     private static final String SCRATCH = "raw_commits";
     private static final String DROP = "DROP DATABASE IF EXISTS " + SCRATCH;
 
-    private final Database database;
-
-    /** Uses a temporary schema in {@code database}. */
-    public RawCommits(Database database) {
-        this.database = database;
-    }
-
     /** The commits per second over {@code connections} connections. */
     public double measure(int connections, Duration duration)
             throws SQLException, InterruptedException {
         Sql.on(database).execute(DROP, "CREATE DATABASE " + SCRATCH);
         Sql.opening(this::connect).execute(CREATE);
-        AtomicLong commits = new AtomicLong();
+        long commits = 0;
         long deadline = System.nanoTime() + duration.toNanos();
         long started = System.nanoTime();
         try (ExecutorService workers = Executors.newFixedThreadPool(connections)) {
-            List<Future<?>> running = new ArrayList<>();
-            for (int i = 0; i < connections; i++) {
-                running.add(
-                        workers.submit(() -> {
-                            commitUntil(deadline, commits);
-                            return null;
-                        }));
-            }
-            for (Future<?> worker : running) {
-                worker.get();
+            Callable<Long> committer = () -> commitUntil(deadline);
+            for (Future<Long> worker :
+                    workers.invokeAll(Collections.nCopies(connections, committer))) {
+                commits += worker.get();
             }
         } catch (ExecutionException e) {
             throw new SQLException("a raw connection failed", e.getCause());
         } finally {
             Sql.on(database).execute(DROP);
         }
-        return commits.get() * 1e9 / (System.nanoTime() - started);
+        return commits * 1e9 / (System.nanoTime() - started);
     }
 
-    private void commitUntil(long deadline, AtomicLong commits) throws SQLException {
+    private long commitUntil(long deadline) throws SQLException {
+        long commits = 0;
         byte[] id = new byte[16];
         byte[] hash = new byte[32];
         try (Connection connection = connect();
@@ -80,9 +67,10 @@ public final class RawCommits {
                 insert.setBytes(4, hash);
                 insert.executeUpdate();
                 connection.commit();
-                commits.incrementAndGet();
+                commits++;
             }
         }
+        return commits;
     }
 
     private Connection connect() throws SQLException {

@@ -16,7 +16,6 @@ import java.util.stream.Stream;
  * @param caches its AOT cache files, which the current devstack would look for under other names
  */
 public record ReleasedBuild(Path folder, Map<ServiceName, Path> caches) {
-    /** The commit of the release. */
     public static final String COMMIT = "84c56053";
 
     private static final String FOLDER_VARIABLE = "DAO_PERF_RELEASED";

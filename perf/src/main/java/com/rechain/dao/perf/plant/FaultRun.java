@@ -63,7 +63,6 @@ final class FaultRun {
         return workload.proposals();
     }
 
-    /** Runs the workload, and returns its figures. */
     Figures measure(String name) throws Exception {
         Path folder = results.resolve(name);
         collectGarbage();

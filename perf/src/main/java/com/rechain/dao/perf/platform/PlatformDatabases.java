@@ -35,7 +35,6 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
         return connect(backing.primary(), schema, SchemaRole.APP);
     }
 
-    /** Connects to the replica. */
     public Connection replica(Schema schema) throws SQLException {
         return connect(backing.replica(), schema, SchemaRole.READ);
     }

@@ -3,11 +3,11 @@ package com.rechain.dao.perf.platform;
 import com.rechain.dao.perf.cli.UsageException;
 import java.net.URI;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * A platform that runs elsewhere. Environment variables give the addresses of its database, Kafka,
@@ -61,11 +61,9 @@ final class RemotePlatform implements Platform {
 
     @Override
     public Connection primary() throws SQLException {
-        Properties login = new Properties();
-        login.setProperty("user", value(USER));
-        login.setProperty("password", value(PASSWORD));
+
         String url = "jdbc:mysql://" + value(DATABASE) + "/?connectTimeout=2000";
-        return java.sql.DriverManager.getConnection(url, login);
+        return DriverManager.getConnection(url, value(USER), value(PASSWORD));
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * A space with members and open proposals for load tests, created through the public API. All names
  * begin with its slug.
  */
-public final class Space {
+public record Space(ApiClient anonymous, String slug, SignedIn owner, UUID id) {
     /** The password of every account. A platform under load holds no secrets. */
     public static final String PASSWORD = "a password for load only";
 
@@ -29,18 +29,6 @@ public final class Space {
     private static final Duration OPEN_LIMIT = Duration.ofMinutes(5);
 
     private static final Duration VOTING_PERIOD = Duration.ofHours(12);
-
-    private final ApiClient anonymous;
-    private final String slug;
-    private final SignedIn owner;
-    private final UUID id;
-
-    private Space(ApiClient anonymous, String slug, SignedIn owner, UUID id) {
-        this.anonymous = anonymous;
-        this.slug = slug;
-        this.owner = owner;
-        this.id = id;
-    }
 
     /** Creates a public space and its owner. */
     public static Space create(ApiClient anonymous, String slug, String name) {
@@ -75,16 +63,9 @@ public final class Space {
         return new Space(anonymous, slug, owner, UUID.fromString(created.text("id")));
     }
 
-    public UUID id() {
-        return id;
-    }
-
-    public String slug() {
-        return slug;
-    }
-
-    public SignedIn owner() {
-        return owner;
+    /** The path of the list of its proposals. */
+    public String proposalsPath() {
+        return "/api/v1/proposals?spaceId=" + id;
     }
 
     /** Registers {@code count} members and lets them join. */
@@ -99,7 +80,6 @@ public final class Space {
         Parallel.map(people, this::join);
     }
 
-    /** The handle of the n-th member. */
     public static String handle(String slug, int member) {
         return "%s-m%05d".formatted(slug, member);
     }

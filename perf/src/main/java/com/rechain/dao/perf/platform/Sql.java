@@ -85,6 +85,12 @@ public final class Sql {
         return list(sql, row -> row.getLong(1), values).stream().findFirst().orElse(0L);
     }
 
+    /** The most connections that the server has had at once since its status was flushed. */
+    public long maxUsedConnections() {
+        return list("SHOW GLOBAL STATUS LIKE 'Max_used_connections'", row -> row.getLong(2))
+                .getFirst();
+    }
+
     /** The first column of all rows. */
     public List<String> texts(String sql, Object... values) {
         return list(sql, row -> row.getString(1), values);

@@ -126,7 +126,6 @@ public final class TemporaryPlatform implements LocalPlatform {
         return fleet.instances();
     }
 
-    /** The first instance of a service. */
     public ServiceInstance instance(ServiceName service) {
         return fleet.of(service).getFirst();
     }
@@ -154,7 +153,6 @@ public final class TemporaryPlatform implements LocalPlatform {
         return another;
     }
 
-    /** The process ids of a service's instances. */
     public List<Long> pids(ServiceName service) {
         return fleet.of(service).stream()
                 .map(instance -> instance.server().process().pid())

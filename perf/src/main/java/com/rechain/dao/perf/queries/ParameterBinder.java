@@ -1,6 +1,7 @@
 package com.rechain.dao.perf.queries;
 
 import com.rechain.dao.perf.queries.Placeholders.Compared;
+import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -15,14 +16,8 @@ import org.jspecify.annotations.Nullable;
  * indexed column gets a stored value. Columns with the same name get the same value, from the
  * largest table that has it. Other parameters keep the value from the test.
  */
-final class ParameterBinder {
+record ParameterBinder(SchemaSamples samples) {
     private static final String SEARCHED = "+treasury*";
-
-    private final SchemaSamples samples;
-
-    ParameterBinder(SchemaSamples samples) {
-        this.samples = samples;
-    }
 
     List<@Nullable Object> values(RecordedStatement statement) {
         Map<String, String> tables = Placeholders.tables(statement.sql());
@@ -71,7 +66,7 @@ final class ParameterBinder {
         String value = recorded.substring(recorded.indexOf(':') + 1);
         return switch (recorded.replaceFirst(":.*", "")) {
             case "bytes" -> new byte[Integer.parseInt(value)];
-            case "number" -> new java.math.BigDecimal(value);
+            case "number" -> new BigDecimal(value);
             case "text" -> value;
             case "time" -> LocalDateTime.now(ZoneOffset.UTC);
             default -> null;

@@ -52,7 +52,6 @@ final class Placeholders {
      * @param column with or without a table name; empty if it is not a column
      */
     record Compared(String column, String operator) {
-        /** The column without the table name. */
         String name() {
             return column.substring(column.lastIndexOf('.') + 1);
         }

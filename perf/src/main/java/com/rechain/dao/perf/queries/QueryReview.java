@@ -6,6 +6,7 @@ import com.rechain.dao.perf.queries.SchemaSamples.Index;
 import com.rechain.dao.perf.queries.StatementRun.Outcome;
 import com.rechain.dao.services.Schema;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class QueryReview {
     }
 
     /** Uses the statements and exemptions that are committed in the repository at {@code root}. */
-    public static QueryReview in(java.nio.file.Path root, PrintStream out) {
+    public static QueryReview in(Path root, PrintStream out) {
         return new QueryReview(
                 StatementCatalogue.in(root),
                 AllowedPlans.read(root.resolve("perf/queries/allowed.yaml")),

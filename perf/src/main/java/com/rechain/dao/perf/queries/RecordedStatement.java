@@ -12,7 +12,6 @@ import java.util.Locale;
  */
 record RecordedStatement(
         String service, String shape, String site, String sql, List<String> parameters) {
-    /** The kind of statement. */
     enum Verb {
         SELECT,
         INSERT,

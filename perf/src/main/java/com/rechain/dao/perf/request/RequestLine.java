@@ -33,12 +33,10 @@ public record RequestLine(
                 fields[6]);
     }
 
-    /** Whether it is a write that succeeded. */
     public boolean acknowledged() {
         return isWrite() && status / 100 == 2;
     }
 
-    /** Whether it is a write that was refused. */
     public boolean refused() {
         return isWrite() && status / 100 == 4;
     }

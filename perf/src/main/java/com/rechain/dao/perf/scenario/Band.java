@@ -13,7 +13,6 @@ public record Band(double target, double warning, double critical) {
         CRITICAL
     }
 
-    /** The range that {@code measured} is in. */
     public Place of(double measured) {
         if (measured > critical) {
             return Place.CRITICAL;

@@ -39,7 +39,6 @@ public record LoadCase(
         return due;
     }
 
-    /** The highest rate of the test. */
     public int peak() {
         return phases.stream()
                 .mapToInt(phase -> Math.max(phase.from(), phase.to()))

@@ -3,7 +3,6 @@ package com.rechain.dao.perf.scenario;
 /** A phase of a test, in which the rate changes linearly. Rates are per second. */
 public record Phase(int seconds, int from, int to) {
 
-    /** The number of requests in this phase. */
     public double intended() {
         return seconds * (from + to) / 2.0;
     }

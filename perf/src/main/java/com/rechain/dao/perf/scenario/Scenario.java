@@ -32,7 +32,6 @@ public enum Scenario {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether its users cast ballots. */
     public boolean votes() {
         return this == VOTING || this == VISITS;
     }

@@ -31,7 +31,6 @@ import java.util.concurrent.locks.LockSupport;
  * would take hours.
  */
 public final class Seeding {
-    /** The password of every seeded account. */
     public static final String PASSWORD = "one password for all who were seeded";
 
     private static final List<Schema> SEEDED =

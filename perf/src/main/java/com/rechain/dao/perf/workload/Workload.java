@@ -58,7 +58,6 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
         return read("/api/v1/users/me/ballots?limit=20", n);
     }
 
-    /** Changes a ballot. */
     public PlannedRequest vote(long n) {
         return PlannedRequest.put(
                 "/api/v1/proposals/" + proposals.get(zipf(n)) + "/ballot",
@@ -75,7 +74,6 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
                 "{\"choice\":1}");
     }
 
-    /** Writes a comment. */
     public PlannedRequest comment(long n) {
         return PlannedRequest.post(
                 "/api/v1/proposals/" + proposals.get(zipf(n)) + "/comments",
@@ -83,7 +81,6 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
                 "{\"body\":\"Said while under load.\"}");
     }
 
-    /** Signs a member in. */
     public PlannedRequest login(long n) {
         String handle = WorkloadSetup.handle((int) (n % tokens.size()));
         return PlannedRequest.post("/api/v1/auth/login", Space.credentials(handle));

@@ -26,7 +26,6 @@ public record BenchReport(
         rows = List.copyOf(rows);
     }
 
-    /** The median of each measured figure. */
     public Map<ComparedFigure, Double> medians() {
         Map<ComparedFigure, Double> medians = new HashMap<>();
         measured()

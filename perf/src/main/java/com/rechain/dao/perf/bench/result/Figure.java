@@ -70,7 +70,6 @@ public record Figure(
         return median(ratios());
     }
 
-    /** The lowest and the highest round. */
     @JsonIgnore
     public Optional<Spread> spread() {
         return Spread.of(rounds);

@@ -31,7 +31,6 @@ public final class MarkdownPage {
         return page.toString();
     }
 
-    /** A table with one line for each figure. */
     public static Table table(BenchReport result) {
         Table table = new Table(HEAD);
         for (BenchmarkResult row : result.rows()) {

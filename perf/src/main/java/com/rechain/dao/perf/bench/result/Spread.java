@@ -8,7 +8,6 @@ import java.util.Optional;
 /** The range from the lowest to the highest of several figures. */
 public record Spread(double lowest, double highest) {
 
-    /** The spread of {@code figures}; empty if there are none. */
     public static Optional<Spread> of(List<Double> figures) {
         return figures.isEmpty()
                 ? Optional.empty()

@@ -5,6 +5,7 @@ import com.rechain.dao.perf.bench.result.Figure;
 import com.rechain.dao.perf.load.LoadResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class FigureCollector {
     private final BenchmarkDeclaration declaration;
     private final Map<String, Series> series = new LinkedHashMap<>();
-    private final List<String> notes = new ArrayList<>();
+    private final Set<String> notes = new LinkedHashSet<>();
 
     FigureCollector(BenchmarkDeclaration declaration) {
         this.declaration = declaration;
@@ -32,7 +33,6 @@ public final class FigureCollector {
         private final Set<String> reasons = new TreeSet<>();
     }
 
-    /** Adds the figure of a round. */
     public void add(Target target, double figure) {
         of(target).rounds.add(figure);
     }
@@ -113,23 +113,19 @@ public final class FigureCollector {
         }
     }
 
-    /** Adds a note, ignoring duplicates. */
     public void note(String note) {
-        if (!notes.contains(note)) {
-            notes.add(note);
-        }
+        notes.add(note);
     }
 
     BenchmarkResult result() {
-        List<Figure> figures =
-                declaration.targets().stream().map(target -> figure(target)).toList();
+        List<Figure> figures = declaration.targets().stream().map(this::figure).toList();
         return new BenchmarkResult(
                 declaration.name(),
                 declaration.what(),
                 declaration.peer(),
                 declaration.how(),
                 figures,
-                notes);
+                List.copyOf(notes));
     }
 
     private Figure figure(Target target) {

@@ -22,7 +22,6 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
         return cpu.breakdown(1e3 * Math.max(1, result.sent()));
     }
 
-    /** A percentile of the latency, in milliseconds. */
     public double millis(double percent) {
         return result.millis(percent);
     }

@@ -23,7 +23,7 @@ public final class MixedRequests {
 
     private MixedRequests(Space space, List<SignedIn> members, List<UUID> proposals) {
         this.members = members;
-        list = PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
+        list = PlannedRequest.get(space.proposalsPath()).ofKind("list");
         votes = new BallotRequests(members, proposals);
         draft =
                 """
@@ -86,7 +86,6 @@ public final class MixedRequests {
         return login(member);
     }
 
-    /** The request that signs a member in. */
     public static PlannedRequest login(SignedIn member) {
         return PlannedRequest.post("/api/v1/auth/login", Space.credentials(member.handle()))
                 .ofKind("login");

@@ -2,13 +2,18 @@ package com.rechain.dao.perf.bench.trial;
 
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
+import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.seed.Seeding;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.services.Schema;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Inserts a session for every seeded account, because signing them in would take minutes. */
 public final class SeededSessions {
@@ -32,6 +37,24 @@ public final class SeededSessions {
         new Seeding(stores, System.out).seed(size);
         stores.sql(Schema.USERS).execute(SESSIONS, TOKENS);
         return new SeedLayout(size);
+    }
+
+    /** A seeded space, and an access token of each member. The first member is its owner. */
+    public record SignedInSpace(UUID id, List<String> accessTokens) {}
+
+    /** Seeds an empty platform with a space that has this many members, and signs them in. */
+    public static SignedInSpace seedSpace(PlatformDatabases stores, int members)
+            throws SQLException, InterruptedException {
+        Instant today = Instant.now().truncatedTo(ChronoUnit.DAYS);
+        SeedLayout layout = seed(stores, new SeedSize(members, 10, 0, 0, 1, today));
+        ApiClient anonymous = stores.anonymous().withAttempts(5);
+        List<String> tokens =
+                Parallel.map(
+                        IntStream.range(0, members).boxed().toList(),
+                        n ->
+                                refresh(anonymous, cookie(layout.accountId(0, n)))
+                                        .text("accessToken"));
+        return new SignedInSpace(layout.ids().space(0), tokens);
     }
 
     /** Exchanges a cookie for an access token and the next cookie. */

@@ -54,7 +54,6 @@ public final class Trial implements AutoCloseable {
         this.figures = new FigureCollector(declaration);
     }
 
-    /** One round of a measurement. */
     @FunctionalInterface
     public interface Round {
         void run(int number) throws Exception;
@@ -63,7 +62,7 @@ public final class Trial implements AutoCloseable {
     /** Observes the platform during the rounds. */
     @FunctionalInterface
     public interface Observer {
-        /** Starts observing; closing the result stops it. */
+        /** Closing the result stops the observation. */
         AutoCloseable watch(Map<String, Long> pids) throws Exception;
     }
 
@@ -144,7 +143,6 @@ public final class Trial implements AutoCloseable {
         return Objects.requireNonNull(platform, "The row has not started a platform.");
     }
 
-    /** Creates the space that the row sends its requests to. */
     public Space createSpace() {
         return Space.create(platform().anonymous(), "bench", "Bench");
     }

@@ -38,7 +38,6 @@ public final class EventLog {
         this.startOffsets = startOffsets;
     }
 
-    /** Starts at the current end of the log. */
     public static EventLog fromNow(String kafka) {
         Map<String, Object> settings = fromTheStart(kafka).settings;
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(settings)) {

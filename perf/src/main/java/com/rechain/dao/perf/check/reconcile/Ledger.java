@@ -66,7 +66,6 @@ public interface Ledger {
     /** The proposals whose titles begin with {@code prefix}. */
     List<Proposal> proposals(String prefix);
 
-    /** All ballots on these proposals. */
     List<Ballot> ballots(Collection<String> proposals);
 
     /** Every ballot that was ever cast on a proposal. */
@@ -75,10 +74,8 @@ public interface Ledger {
     /** The running tally of a proposal, by choice. */
     Map<String, Counter> counters(String proposal);
 
-    /** The proposal numbers of a space. */
     Numbers numbers(String space);
 
-    /** All files of a space. */
     List<File> files(String space);
 
     /** How many bytes the files of a space take up, as media-service has counted them. */

@@ -173,7 +173,6 @@ public enum Cause {
         return experiment;
     }
 
-    /** What to do, in order of preference. */
     public List<Recommendation> recommendations() {
         return recommendations;
     }

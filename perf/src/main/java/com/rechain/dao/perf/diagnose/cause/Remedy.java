@@ -25,7 +25,6 @@ public enum Remedy {
         return title;
     }
 
-    /** A recommendation that belongs to this remedy. */
     Recommendation to(String what) {
         return new Recommendation(this, what);
     }

@@ -1,6 +1,8 @@
 package com.rechain.dao.perf.diagnose.figure;
 
 import com.rechain.dao.perf.observe.ObservationWindow;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /** Combines the figures of all instances of a service. */
 record ServiceFigures(ObservationWindow window, String service) {
@@ -8,17 +10,12 @@ record ServiceFigures(ObservationWindow window, String service) {
 
     /** The growth of a counter, summed over all instances. */
     double sum(String name, String... labels) {
-        return window.sources(service).stream()
-                .mapToDouble(instance -> window.delta(instance, name, labels))
-                .sum();
+        return perInstance(instance -> window.delta(instance, name, labels)).sum();
     }
 
     /** The growth of a counter at the instance where it grew most. */
     double maxGrowth(String name) {
-        return window.sources(service).stream()
-                .mapToDouble(instance -> window.delta(instance, name))
-                .max()
-                .orElse(0);
+        return perInstance(instance -> window.delta(instance, name)).max().orElse(0);
     }
 
     /**
@@ -28,8 +25,7 @@ record ServiceFigures(ObservationWindow window, String service) {
     double rise(String name, String... labels) {
         ObservationWindow begin = window.first(THIRD);
         ObservationWindow end = window.last(THIRD);
-        return window.sources(service).stream()
-                .mapToDouble(instance ->
+        return perInstance(instance ->
                         end.min(instance, name, labels) - begin.min(instance, name, labels))
                 .max()
                 .orElse(0);
@@ -37,23 +33,21 @@ record ServiceFigures(ObservationWindow window, String service) {
 
     /** The highest value of a gauge. */
     double peak(String name, String... labels) {
-        return window.sources(service).stream()
-                .mapToDouble(instance -> window.max(instance, name, labels))
-                .max()
-                .orElse(0);
+        return perInstance(instance -> window.max(instance, name, labels)).max().orElse(0);
     }
 
     /** The average of a gauge. */
     double average(String name, String... labels) {
-        return window.sources(service).stream()
-                .mapToDouble(instance -> window.mean(instance, name, labels))
-                .average()
-                .orElse(0);
+        return perInstance(instance -> window.mean(instance, name, labels)).average().orElse(0);
     }
 
     /** The mean of a timer or summary; 0 if nothing was recorded. */
     double mean(String name, String... labels) {
         double count = sum(name + "_count", labels);
         return count == 0 ? 0 : sum(name + "_sum", labels) / count;
+    }
+
+    private DoubleStream perInstance(ToDoubleFunction<String> figure) {
+        return window.sources(service).stream().mapToDouble(figure);
     }
 }

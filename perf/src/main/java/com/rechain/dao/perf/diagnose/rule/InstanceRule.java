@@ -6,6 +6,7 @@ import com.rechain.dao.perf.diagnose.figure.FigureComparison;
 import com.rechain.dao.services.ServiceName;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -23,34 +24,33 @@ public final class InstanceRule implements Rule {
 
     private static Stream<Finding> findings(FigureComparison figures, String service) {
         String prefix = service + ".instance.";
+        UnaryOperator<String> responseTime = instance -> prefix + instance + ".served_ms";
         List<String> instances =
                 figures.run().between(prefix, ".served_ms").stream()
-                        .filter(instance -> figures.current(prefix + instance + ".served_ms") > 0)
+                        .filter(instance -> figures.current(responseTime.apply(instance)) > 0)
                         .sorted(
-                                Comparator.comparingDouble(instance ->
-                                        figures.current(prefix + instance + ".served_ms")))
+                                Comparator.comparingDouble(
+                                        instance -> figures.current(responseTime.apply(instance))))
                         .toList();
         if (instances.size() < 2) {
             return Stream.empty();
         }
-        double quickest = figures.current(prefix + instances.getFirst() + ".served_ms");
-        double slowest = figures.current(prefix + instances.getLast() + ".served_ms");
-        if (slowest < MIN_RATIO * quickest || slowest - quickest < MIN_MILLIS) {
+        String fastest = instances.getFirst();
+        String slowest = instances.getLast();
+        double fastestMillis = figures.current(responseTime.apply(fastest));
+        double slowestMillis = figures.current(responseTime.apply(slowest));
+        if (slowestMillis < MIN_RATIO * fastestMillis
+                || slowestMillis - fastestMillis < MIN_MILLIS) {
             return Stream.empty();
         }
+        double threshold = Math.max(MIN_RATIO * fastestMillis, fastestMillis + MIN_MILLIS);
+        List<String> evidence =
+                Stream.of(slowest, fastest)
+                        .map(one ->
+                                figures.sentence(
+                                        "response time of " + one, responseTime.apply(one), " ms"))
+                        .toList();
         return Stream.of(
-                new Finding(
-                        Cause.INSTANCE_SLOW,
-                        instances.getLast(),
-                        slowest / Math.max(MIN_RATIO * quickest, quickest + MIN_MILLIS),
-                        List.of(
-                                figures.sentence(
-                                        "response time of " + instances.getLast(),
-                                        prefix + instances.getLast() + ".served_ms",
-                                        " ms"),
-                                figures.sentence(
-                                        "response time of " + instances.getFirst(),
-                                        prefix + instances.getFirst() + ".served_ms",
-                                        " ms"))));
+                new Finding(Cause.INSTANCE_SLOW, slowest, slowestMillis / threshold, evidence));
     }
 }

@@ -24,31 +24,22 @@ public final class RedisRule implements Rule {
                 .filter(service ->
                         isSlow(figures, service)
                                 || figures.grew(service + ".redis_failed", 2, FAILED))
-                .map(service ->
-                        new Finding(
-                                Cause.REDIS_SLOW,
-                                service,
-                                Math.max(
-                                        isSlow(figures, service)
-                                                ? figures.excess(
-                                                        service + ".redis_ms",
-                                                        MIN_RATIO,
-                                                        MIN_MILLIS)
-                                                : 0,
-                                        figures.excess(service + ".redis_failed", 2, FAILED)),
-                                List.of(
-                                        figures.sentence(
-                                                "average call to Redis from " + service,
-                                                service + ".redis_ms",
-                                                " ms"),
-                                        figures.sentence(
-                                                "share of failed calls",
-                                                service + ".redis_failed",
-                                                ""),
-                                        figures.sentence(
-                                                "share of the time that Redis worked",
-                                                "redis.busy",
-                                                ""))));
+                .map(service -> finding(figures, service));
+    }
+
+    private static Finding finding(FigureComparison figures, String service) {
+        String latency = service + ".redis_ms";
+        String failures = service + ".redis_failed";
+        double slowness =
+                isSlow(figures, service) ? figures.excess(latency, MIN_RATIO, MIN_MILLIS) : 0;
+        return new Finding(
+                Cause.REDIS_SLOW,
+                service,
+                Math.max(slowness, figures.excess(failures, 2, FAILED)),
+                List.of(
+                        figures.sentence("average call to Redis from " + service, latency, " ms"),
+                        figures.sentence("share of failed calls", failures, ""),
+                        figures.sentence("share of the time that Redis worked", "redis.busy", "")));
     }
 
     private static boolean isSlow(FigureComparison figures, String service) {

@@ -10,17 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the pictures to upload and keeps them as files, because that takes seconds. */
-public final class Pictures {
+public record Pictures(Path folder) {
     private static final int COUNT = 2;
-
-    private final Path folder;
 
     /**
      * @param folder where the files are kept for further tests
      */
-    public Pictures(Path folder) {
-        this.folder = folder;
-    }
 
     /** The paths of the pictures of this kind, generated if missing; empty if the kind is null. */
     public List<String> files(@Nullable PictureKind kind) throws IOException {

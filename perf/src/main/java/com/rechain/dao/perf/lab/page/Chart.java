@@ -89,7 +89,6 @@ final class Chart {
         return marked >= 0 && marked <= seconds ? new Tick(marked, x(marked)) : null;
     }
 
-    /** The data of the SVG path of a series. */
     public String path(Series series) {
         double top = top();
         StringBuilder path = new StringBuilder();
@@ -120,12 +119,10 @@ final class Chart {
     }
 
     private int step() {
-        for (int step : STEPS) {
-            if (seconds / step <= 7) {
-                return step;
-            }
-        }
-        return (int) seconds / 6;
+        return IntStream.of(STEPS)
+                .filter(step -> seconds / step <= 7)
+                .findFirst()
+                .orElse((int) seconds / 6);
     }
 
     private double x(double second) {

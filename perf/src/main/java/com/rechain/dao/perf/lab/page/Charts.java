@@ -8,6 +8,7 @@ import com.rechain.dao.perf.lab.result.Series;
 import com.rechain.dao.perf.request.RecordedRequests.Slot;
 import com.rechain.dao.perf.scenario.LoadCase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -119,9 +120,10 @@ final class Charts {
     }
 
     private static List<Series> busiest(List<Series> all) {
-        List<Series> some = new ArrayList<>(all);
-        some.sort((one, other) -> Double.compare(other.max(), one.max()));
-        return some.subList(0, Math.min(8, some.size()));
+        return all.stream()
+                .sorted(Comparator.comparingDouble(Series::max).reversed())
+                .limit(8)
+                .toList();
     }
 
     private static Series named(String name, Series series) {

@@ -43,7 +43,6 @@ public final class ReportCommand implements PerfCommand {
         return earlier == null || withinBudget(earlier.summary(), folder.summary(), budget) ? 0 : 1;
     }
 
-    /** Writes the page of a run into its folder. */
     public static Path write(RunFolder folder, @Nullable RunFolder earlier) throws Exception {
         RunSummary summary = folder.summary();
         Charts.RunData before = null;

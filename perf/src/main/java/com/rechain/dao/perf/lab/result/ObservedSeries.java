@@ -35,7 +35,6 @@ public final class ObservedSeries {
         return seconds;
     }
 
-    /** The sources that have this figure. */
     SortedSet<String> sources(String name) {
         SortedSet<String> sources = new TreeSet<>();
         for (Observation second : seconds) {
@@ -51,7 +50,6 @@ public final class ObservedSeries {
         return sources;
     }
 
-    /** The values of a figure. */
     Series gauge(String name, String unit, ToDoubleFunction<Observation> figure) {
         List<Point> points = new ArrayList<>();
         for (Observation second : seconds) {

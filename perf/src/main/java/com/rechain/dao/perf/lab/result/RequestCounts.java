@@ -15,7 +15,6 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
     private static final int REFUSED = 429;
     private static final int UNAVAILABLE = 503;
 
-    /** The length of the run in seconds. */
     public int seconds() {
         return slots.isEmpty() ? 0 : slots.lastKey().second() + 1;
     }

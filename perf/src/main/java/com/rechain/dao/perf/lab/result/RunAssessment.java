@@ -7,19 +7,13 @@ import com.rechain.dao.perf.scenario.Scenarios.Bands;
 import com.rechain.dao.perf.scenario.TestType;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the figures of a run with the limits for all load tests and with the goals of its test.
  * Both are in {@code perf/scenarios.yaml}.
  */
-public final class RunAssessment {
-    private final LoadCase loadCase;
-    private final Bands bands;
-
-    public RunAssessment(LoadCase loadCase, Bands bands) {
-        this.loadCase = loadCase;
-        this.bands = bands;
-    }
+public record RunAssessment(LoadCase loadCase, Bands bands) {
 
     /** All verdicts: first for the common limits, then for the goals of this test. */
     public List<Verdict> verdicts(RequestCounts load, ResourceSeries resources) {
@@ -52,7 +46,6 @@ public final class RunAssessment {
         return all == 0 ? 100 : 100.0 * errors(load) / all;
     }
 
-    /** The number of failed requests. */
     public long errors(RequestCounts load) {
         return load.count(slot ->
                 !RequestCounts.good(slot)
@@ -110,7 +103,7 @@ public final class RunAssessment {
                 / 1e3;
     }
 
-    private static Band required(@org.jspecify.annotations.Nullable Band band) {
+    private static Band required(@Nullable Band band) {
         if (band == null) {
             throw new IllegalStateException("the schema allowed a missing limit");
         }

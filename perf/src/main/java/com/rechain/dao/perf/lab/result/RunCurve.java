@@ -3,7 +3,6 @@ package com.rechain.dao.perf.lab.result;
 import com.rechain.dao.perf.scenario.LoadCase;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -57,10 +56,10 @@ final class RunCurve {
     /** Seconds from the end of the spike until the latency is normal; empty if it never was. */
     OptionalInt recoverySeconds() {
         int first = loadCase.phases().getFirst().seconds();
-        double before = p99(slotsIn(0, first));
+        double before = p99Millis(0, first);
         int end = loadCase.peakEnd();
         for (int second = end; second < load.seconds(); second++) {
-            double latency = p99(slotsIn(second, second + 1));
+            double latency = p99Millis(second, second + 1);
             if (latency <= Math.max(RECOVERED_FACTOR * before, before + NOISE_MILLIS)) {
                 return OptionalInt.of(second - end);
             }
@@ -68,13 +67,8 @@ final class RunCurve {
         return OptionalInt.empty();
     }
 
-    private static Predicate<com.rechain.dao.perf.request.RecordedRequests.Slot> slotsIn(
-            int begin, int end) {
-        return slot -> slot.second() >= begin && slot.second() < end;
-    }
-
-    private double p99(Predicate<com.rechain.dao.perf.request.RecordedRequests.Slot> which) {
-        Histogram latency = load.latency(which);
+    private double p99Millis(int begin, int end) {
+        Histogram latency = load.latency(slot -> slot.second() >= begin && slot.second() < end);
         return latency.getValueAtPercentile(99) / 1e3;
     }
 

@@ -12,7 +12,6 @@ public record Series(String name, String unit, List<Point> points) {
         return points.isEmpty();
     }
 
-    /** The part from {@code begin} to {@code end}. */
     public Series within(double begin, double end) {
         return new Series(
                 name,

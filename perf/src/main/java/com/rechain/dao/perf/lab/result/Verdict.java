@@ -47,7 +47,6 @@ public record Verdict(
         return new Verdict(name, "goal", measured, unit, true, goal, null, null, place);
     }
 
-    /** Whether it exceeds a warning limit. */
     public boolean alarming() {
         return place == Band.Place.WARNING || place == Band.Place.CRITICAL;
     }

@@ -60,7 +60,6 @@ public record LoadJob(
         return folder.resolve("requests.tsv");
     }
 
-    /** The file that the scripts read. */
     @JsonIgnore
     public Path file() {
         return folder.resolve("job.json");

@@ -14,15 +14,12 @@ public interface LoadTool {
     /** A sentence on why the tool is unusable and how to install it; empty if it is ready. */
     Optional<String> missing();
 
-    /** Whether it has a script for {@code scenario}. */
     default boolean runs(Scenario scenario) {
         return scenario != Scenario.VISITS;
     }
 
-    /** The command line that runs the job. */
     List<String> command(LoadJob job) throws IOException;
 
-    /** Additional environment variables for the tool's process. */
     Map<String, String> environment(LoadJob job);
 
     /**

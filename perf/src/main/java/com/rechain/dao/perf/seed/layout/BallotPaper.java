@@ -37,7 +37,7 @@ public record BallotPaper(
     /** A valid choice and its canonical text. */
     public record ValidChoice(Choice choice, String canonical) {}
 
-    /** The ballot paper of a proposal. Most proposals are yes-or-no votes. */
+    /** Most proposals are yes-or-no votes. */
     static BallotPaper of(int proposal) {
         return switch (proposal % 10) {
             case 7 -> SINGLE;

@@ -59,7 +59,6 @@ public final class SeedLayout {
         return 1 + Math.ceilDiv(size.proposals() - 1, PER_SPACE);
     }
 
-    /** The number of members of a space. */
     public int members(int space) {
         return space == 0 ? size.users() : members;
     }

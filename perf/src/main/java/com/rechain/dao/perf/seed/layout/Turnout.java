@@ -41,7 +41,6 @@ public final class Turnout {
         return proposal.readyAt().plusNanos(nanos - nanos % 1_000);
     }
 
-    /** The tally of all votes. */
     public Tally tally() {
         Tally tally = proposal.system().emptyTally(proposal.options().size());
         for (int member = 0; member < roll.size(); member++) {

@@ -81,11 +81,8 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
         rows.text(SampleTexts.title(layout.random(), i)).text(SampleTexts.body(layout.random(), i));
         rows.text(proposal.systemName().code()).text(json(proposal.options()));
         rows.text(json(SampleTexts.labels(layout.random(), i)));
-        if (draft) {
-            rows.nullValue().nullValue();
-        } else {
-            rows.text(proposal.paper().rulesText()).text(proposal.paper().rulesHash());
-        }
+        rows.text(draft ? null : proposal.paper().rulesText());
+        rows.text(draft ? null : proposal.paper().rulesHash());
         rows.time(proposal.startsAt()).time(proposal.endsAt());
         writeTimes(rows, proposal);
         if (proposal.stage() == Stage.CANCELED) {
@@ -103,7 +100,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
         rows.time(proposal.stage().hasElectorate() ? proposal.readyAt() : null);
         rows.time(proposal.stage().hasVotes() ? proposal.readyAt() : null);
         rows.time(published.minusSeconds(600)).time(published).time(published);
-        rows.time(!draft ? published : null);
+        rows.time(draft ? null : published);
         if (draft) {
             rows.nullValue();
         } else {

@@ -50,7 +50,6 @@ final class RowWriter implements AutoCloseable {
         return this;
     }
 
-    /** Ends the row. */
     void end() throws SQLException {
         sql.append(')');
         rows++;
@@ -82,15 +81,8 @@ final class RowWriter implements AutoCloseable {
         if (text == null) {
             return nullValue();
         }
-        StringBuilder out = separate().append('\'');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\'' || c == '\\') {
-                out.append(c);
-            }
-            out.append(c);
-        }
-        out.append('\'');
+        String escaped = text.replace("\\", "\\\\").replace("'", "''");
+        separate().append('\'').append(escaped).append('\'');
         return this;
     }
 

@@ -14,7 +14,7 @@ import java.util.UUID;
  * Writes the data of user-service: accounts, spaces, members, weights and delegations. All accounts
  * get the password hash in the SQL session variable {@code @secret}.
  */
-public final class UserRows {
+public record UserRows(SeedLayout layout, RowSink sink) {
     /** These delegations start after the largest vote, so its electorate has none. */
     private static final Duration LATE = Duration.ofHours(1);
 
@@ -22,14 +22,6 @@ public final class UserRows {
 
     /** Every 50th member of space 0 delegates. */
     private static final int MEMBERS_PER_DELEGATION = 50;
-
-    private final SeedLayout layout;
-    private final RowSink sink;
-
-    public UserRows(SeedLayout layout, RowSink sink) {
-        this.layout = layout;
-        this.sink = sink;
-    }
 
     public void write() throws SQLException {
         writeAccounts();

@@ -37,7 +37,6 @@ public final class FirstSecondsBenchmark implements Benchmark {
     private static final Duration CALM_LOAD_TIME = Duration.ofSeconds(10);
     private static final String WARM_UP = "4s";
 
-    /** The figures of one service. */
     private record Figures(Target ready, Target rate, Target p99) {
         static Figures of(ServiceName service) {
             String name = service.text();
@@ -55,7 +54,6 @@ public final class FirstSecondsBenchmark implements Benchmark {
     /** The performance of a warm instance, for comparison. */
     private record Steady(double rate, double p99) {}
 
-    /** How a new instance is started. */
     private record Start(String name, UnaryOperator<FleetSettings> change) {}
 
     private record Fresh(double readySeconds, double ratePercent, double p99Times) {}
@@ -77,7 +75,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
                 trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
         Space space = trial.createSpace();
         space.openProposals(PROPOSALS);
-        String path = "/api/v1/proposals?spaceId=" + space.id() + "&limit=20";
+        String path = space.proposalsPath() + "&limit=20";
         trial.warmUp(2_000, FULL_LOAD_TIME, _ -> PlannedRequest.get(path));
         trial.runRounds(_ -> {
             for (ServiceName service : SERVICES) {
@@ -86,12 +84,10 @@ public final class FirstSecondsBenchmark implements Benchmark {
                 Start warmed =
                         new Start(
                                 "AOT cache and warm-up",
-                                settings ->
-                                        settings.withVariable(
-                                                service, "DAO_WARM_UP_TIME", WARM_UP));
-                Start bare = new Start("neither", settings -> settings.withAot(AotMode.OFF));
-                Fresh with = measureFresh(trial, platform, service, warmed, path, steady);
-                Fresh without = measureFresh(trial, platform, service, bare, path, steady);
+                                usual -> usual.withVariable(service, "DAO_WARM_UP_TIME", WARM_UP));
+                Start bare = new Start("neither", usual -> usual.withAot(AotMode.OFF));
+                Fresh with = measureFresh(trial, service, warmed, path, steady);
+                Fresh without = measureFresh(trial, service, bare, path, steady);
                 trial.figures().add(figures.ready(), with.readySeconds(), without.readySeconds());
                 trial.figures().add(figures.rate(), with.ratePercent(), without.ratePercent());
                 trial.figures().add(figures.p99(), with.p99Times(), without.p99Times());
@@ -106,13 +102,9 @@ public final class FirstSecondsBenchmark implements Benchmark {
     }
 
     private static Fresh measureFresh(
-            Trial trial,
-            TemporaryPlatform platform,
-            ServiceName service,
-            Start start,
-            String path,
-            Steady steady)
+            Trial trial, ServiceName service, Start start, String path, Steady steady)
             throws Exception {
+        TemporaryPlatform platform = trial.platform();
         long began = System.nanoTime();
         ServiceInstance busy = platform.startAnother(service, start.change());
         double ready = (System.nanoTime() - began) / 1e9;

@@ -1,22 +1,17 @@
 package com.rechain.dao.perf.bench.suite.meeting;
 
 import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
 import com.rechain.dao.perf.bench.trial.Target;
 import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
-import com.rechain.dao.perf.seed.layout.SeedLayout;
-import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.services.ServiceName;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.IntStream;
 
 /** Measures how long an opened vote, and later its result, take to reach 500 phones. */
 public final class MeetingBenchmark implements Benchmark {
@@ -53,22 +48,10 @@ public final class MeetingBenchmark implements Benchmark {
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
-        SeedLayout layout =
-                SeededSessions.seed(
-                        platform.databases(),
-                        new SeedSize(
-                                PHONES, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS)));
-        ApiClient anonymous = platform.anonymous().withAttempts(5);
-        List<String> tokens =
-                Parallel.map(
-                        IntStream.range(0, PHONES).boxed().toList(),
-                        n ->
-                                SeededSessions.refresh(
-                                                anonymous,
-                                                SeededSessions.cookie(layout.accountId(0, n)))
-                                        .text("accessToken"));
-        ApiClient owner = anonymous.as(tokens.getFirst());
-        UUID spaceId = layout.ids().space(0);
+        SignedInSpace space = SeededSessions.seedSpace(platform.databases(), PHONES);
+        List<String> tokens = space.accessTokens();
+        ApiClient owner = platform.anonymous().withAttempts(5).as(tokens.getFirst());
+        UUID spaceId = space.id();
         owner.update("PATCH", "/api/v1/spaces/" + spaceId, _ -> Map.of("visibility", "PRIVATE"))
                 .orFail();
         BenchMeeting meeting =

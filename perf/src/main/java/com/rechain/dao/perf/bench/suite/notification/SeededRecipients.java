@@ -72,7 +72,6 @@ record SeededRecipients(PlatformDatabases stores) {
                 .getFirst();
     }
 
-    /** The number of mails that are not yet marked as sent. */
     long waitingMails() {
         return stores.sql(Schema.NOTIFICATIONS).number(WAITING);
     }

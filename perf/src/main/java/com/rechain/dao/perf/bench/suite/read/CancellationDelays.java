@@ -60,7 +60,6 @@ final class CancellationDelays implements AutoCloseable {
         return started.size();
     }
 
-    /** The number of requests made while polling for cancellations. */
     long reads() {
         return reads.get();
     }

@@ -53,14 +53,14 @@ public final class ConnectionsBenchmark implements Benchmark {
         }
     }
 
-    private record Measured(int lost, long bytes, MeasuredLoad loaded) {}
+    private record Measured(int lost, long bytes, double kibPerConnection, MeasuredLoad loaded) {}
 
     @Override
     public void measure(Trial trial) throws Exception {
         TemporaryPlatform platform = trial.start();
         Space space = trial.createSpace();
         space.openProposals(WarmList.PROPOSALS);
-        PlannedRequest list = PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id());
+        PlannedRequest list = PlannedRequest.get(space.proposalsPath());
         trial.warmUp(RATE, LOAD_TIME, _ -> list);
         try (Nginx nginx =
                 Nginx.startProxy(
@@ -74,23 +74,19 @@ public final class ConnectionsBenchmark implements Benchmark {
                             platform.gateway(),
                             platform.pids(ServiceName.GATEWAY).getFirst());
             Side theirs = Side.of("nginx", nginx.address(), nginx.workerPid());
-            trial.runRounds(_ -> {
-                Measured ourResult = measureSide(trial, ours, list);
-                Measured theirResult = measureSide(trial, theirs, list);
-                recordFigures(trial, ours, theirs, ourResult, theirResult);
-            });
+            trial.runRounds(_ ->
+                    recordFigures(
+                            trial,
+                            measureSide(trial, ours, list),
+                            measureSide(trial, theirs, list)));
         }
     }
 
-    private static void recordFigures(
-            Trial trial, Side ours, Side theirs, Measured ourResult, Measured theirResult) {
+    private static void recordFigures(Trial trial, Measured ourResult, Measured theirResult) {
         trial.figures().add(LOST, ourResult.lost() + (double) ourResult.loaded().result().failed());
         trial.figures().add(RESIDENT, ourResult.bytes() / (double) (1 << 20));
         trial.figures()
-                .add(
-                        MEMORY_PER_CONNECTION,
-                        kibPerConnection(ours, ourResult),
-                        kibPerConnection(theirs, theirResult));
+                .add(MEMORY_PER_CONNECTION, ourResult, theirResult, Measured::kibPerConnection);
         if (trial.figures().checkValid(P99, ourResult.loaded())) {
             trial.figures().add(P99, ourResult.loaded().millis(99));
             trial.figures().addCost(P99, ourResult.loaded());
@@ -106,11 +102,8 @@ public final class ConnectionsBenchmark implements Benchmark {
             MeasuredLoad loaded =
                     trial.load(side.name() + ", 10,000 open", active, RATE, LOAD_TIME, _ -> list);
             long bytes = Memory.resident(side.pid());
-            return new Measured(active.lost() + idle.lost(), bytes, loaded);
+            double kibPerConnection = (bytes - side.before()) / 1024.0 / (ACTIVE + IDLE);
+            return new Measured(active.lost() + idle.lost(), bytes, kibPerConnection, loaded);
         }
-    }
-
-    private static double kibPerConnection(Side side, Measured seen) {
-        return (seen.bytes() - side.before()) / 1024.0 / (ACTIVE + IDLE);
     }
 }

@@ -54,8 +54,7 @@ public final class HitRateBenchmark implements Benchmark {
         int changes = (int) (RATE * LOAD_TIME.toSeconds() / REQUESTS_PER_CHANGE);
         int proposals = KEPT_PROPOSALS + changes * trial.roundCount();
         List<UUID> live = new ArrayList<>(space.openProposals(proposals));
-        PlannedRequest list =
-                PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
+        PlannedRequest list = PlannedRequest.get(space.proposalsPath()).ofKind("list");
         List<PlannedRequest> pages =
                 live.stream().map(id -> PlannedRequest.get("/api/v1/proposals/" + id)).toList();
         Zipf zipf = new Zipf(proposals, 11);

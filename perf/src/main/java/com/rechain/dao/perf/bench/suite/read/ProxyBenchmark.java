@@ -53,6 +53,8 @@ public final class ProxyBenchmark implements Benchmark {
 
     private record Side(String name, URI target, long pid) {}
 
+    private record Throughput(double perSecond, double cpuMicros) {}
+
     @Override
     public void measure(Trial trial) throws Exception {
         Path folder = Files.createTempDirectory("dao-bench-origin");
@@ -86,15 +88,14 @@ public final class ProxyBenchmark implements Benchmark {
                 trial.warmUpLimit(),
                 () -> Wrk.run(path(ours), CONNECTIONS, LOAD_TIME, OTHER_CORE));
         trial.runRounds(_ -> {
-            double[] ourResult = measureSide(trial, ours);
-            double[] theirResult = measureSide(trial, theirs);
-            trial.figures().add(RATE, ourResult[0], theirResult[0]);
-            trial.figures().add(COST, ourResult[1], theirResult[1]);
+            Throughput ourResult = measureSide(trial, ours);
+            Throughput theirResult = measureSide(trial, theirs);
+            trial.figures().add(RATE, ourResult, theirResult, Throughput::perSecond);
+            trial.figures().add(COST, ourResult, theirResult, Throughput::cpuMicros);
         });
     }
 
-    /** Returns requests per second, and CPU time per request in microseconds. */
-    private static double[] measureSide(Trial trial, Side side) throws Exception {
+    private static Throughput measureSide(Trial trial, Side side) throws Exception {
         Duration before = CpuTime.ofProcess(side.pid());
         Wrk.Count count = Wrk.run(path(side), CONNECTIONS, LOAD_TIME, OTHER_CORE);
         Duration used = CpuTime.ofProcess(side.pid()).minus(before);
@@ -109,7 +110,7 @@ public final class ProxyBenchmark implements Benchmark {
                 count.perSecond(),
                 micros,
                 100.0 * used.toNanos() / LOAD_TIME.toNanos());
-        return new double[] {count.perSecond(), micros};
+        return new Throughput(count.perSecond(), micros);
     }
 
     private static URI path(Side side) {

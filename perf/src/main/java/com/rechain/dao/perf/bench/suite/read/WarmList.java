@@ -24,7 +24,7 @@ record WarmList(Trial trial, PlannedRequest request, String body) {
     static WarmList prepare(Trial trial) {
         Space space = trial.createSpace();
         space.openProposals(PROPOSALS);
-        String path = "/api/v1/proposals?spaceId=" + space.id() + "&limit=20";
+        String path = space.proposalsPath() + "&limit=20";
         PlannedRequest list = PlannedRequest.get(path);
         trial.load("warm-up", 1_500, LOAD_TIME, _ -> list);
         trial.warmUp(3_000, LOAD_TIME, _ -> list);

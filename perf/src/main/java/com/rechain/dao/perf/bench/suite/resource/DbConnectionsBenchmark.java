@@ -1,6 +1,5 @@
 package com.rechain.dao.perf.bench.suite.resource;
 
-import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
@@ -40,20 +39,17 @@ public final class DbConnectionsBenchmark implements Benchmark {
         TemporaryPlatform platform = trial.start();
         MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());
+        Sql primaryServer = Sql.on(platform.backing().primary());
+        Sql replicaServer = Sql.on(platform.backing().replica());
         trial.runRounds(_ -> {
-            Sql.on(platform.backing().primary()).execute("FLUSH STATUS");
-            Sql.on(platform.backing().replica()).execute("FLUSH STATUS");
+            primaryServer.execute("FLUSH STATUS");
+            replicaServer.execute("FLUSH STATUS");
             MeasuredLoad loaded = trial.load("mix", OVERLOAD_RATE, LOAD_TIME, requests.mix(400));
-            long primary = maxUsedConnections(platform.backing().primary());
-            long replica = maxUsedConnections(platform.backing().replica());
+            long primary = primaryServer.maxUsedConnections() - OWN_CONNECTIONS;
+            long replica = replicaServer.maxUsedConnections() - OWN_CONNECTIONS;
             trial.figures().add(MAX_CONNECTIONS, (double) (primary + replica));
             trial.figures().note("primary %d, replica %d".formatted(primary, replica));
             trial.figures().note("answers: " + loaded.result().statuses());
         });
-    }
-
-    private static long maxUsedConnections(Database database) {
-        String status = "SHOW GLOBAL STATUS LIKE 'Max_used_connections'";
-        return Sql.on(database).list(status, row -> row.getLong(2)).getFirst() - OWN_CONNECTIONS;
     }
 }

@@ -87,7 +87,7 @@ public final class FloodBenchmark implements Benchmark {
             return switch ((int) (n % 5)) {
                 case 0 -> votes.next(n);
                 case 1 -> PlannedRequest.get(comments(n / 5, proposals), token);
-                default -> PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id(), token);
+                default -> PlannedRequest.get(space.proposalsPath(), token);
             };
         };
     }

@@ -76,9 +76,7 @@ public final class ScalingBenchmark implements Benchmark {
         List<PlannedRequest> lists =
                 members.stream()
                         .map(member ->
-                                PlannedRequest.get(
-                                        "/api/v1/proposals?spaceId=" + space.id(),
-                                        member.accessToken()))
+                                PlannedRequest.get(space.proposalsPath(), member.accessToken()))
                         .toList();
         measure(trial, READS, n -> lists.get((int) (n % lists.size())));
         measure(trial, BALLOTS, ballots::next);

@@ -3,12 +3,11 @@ package com.rechain.dao.perf.bench.suite.secret;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Parallel;
+import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.platform.Space;
-import com.rechain.dao.perf.seed.layout.SeedLayout;
-import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.Election;
@@ -21,7 +20,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,47 +38,26 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
 
     static BenchElection open(PlatformDatabases stores, int voters, Duration length)
             throws SQLException, InterruptedException {
-        SeedSize size =
-                new SeedSize(voters, 10, 0, 0, 1, Instant.now().truncatedTo(ChronoUnit.DAYS));
-        SeedLayout layout = SeededSessions.seed(stores, size);
+        SignedInSpace space = SeededSessions.seedSpace(stores, voters);
+        List<String> tokens = space.accessTokens();
         ApiClient anonymous = stores.anonymous().withAttempts(5);
-        List<String> tokens =
-                mapVoters(
-                        voters,
-                        n ->
-                                SeededSessions.refresh(
-                                                anonymous,
-                                                SeededSessions.cookie(layout.accountId(0, n)))
-                                        .text("accessToken"));
         ApiClient owner = anonymous.as(tokens.getFirst());
         Instant endsAt = Instant.now().plus(length);
-        UUID id = Space.publish(owner, draft(layout.ids().space(0), endsAt));
+        UUID id = Space.publish(owner, draft(space.id(), endsAt));
         String path = "/api/v1/proposals/" + id + "/ballot/credential";
         Space.awaitReadable(owner, path, Duration.ofMinutes(5));
         Election election = Election.parse(owner.get(path).text("election"));
         System.out.println("  encrypting the ballots");
-        return new BenchElection(
-                stores,
-                id,
-                endsAt,
-                mapVoters(
-                        voters,
-                        n -> {
-                            Credential credential =
-                                    new Credential(
-                                            anonymous
-                                                    .as(tokens.get(n))
-                                                    .get(path)
-                                                    .orFail()
-                                                    .text("credential"));
-                            return new Voter(
-                                    tokens.get(n),
-                                    credential,
-                                    EncryptedBallot.encrypt(
-                                            election,
-                                            credential,
-                                            List.of(List.of(n % 2, 1 - n % 2, 0))));
-                        }));
+        IntFunction<Voter> voter =
+                n -> {
+                    Reply issued = anonymous.as(tokens.get(n)).get(path).orFail();
+                    Credential credential = new Credential(issued.text("credential"));
+                    List<List<Integer>> ticks = List.of(List.of(n % 2, 1 - n % 2, 0));
+                    String ballot = EncryptedBallot.encrypt(election, credential, ticks);
+                    return new Voter(tokens.get(n), credential, ballot);
+                };
+        List<Integer> numbers = IntStream.range(0, voters).boxed().toList();
+        return new BenchElection(stores, id, endsAt, Parallel.map(numbers, voter::apply));
     }
 
     /** Casts the voters' ballots, four at a time. Returns the ballots stored per second. */
@@ -129,7 +106,6 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         return (System.nanoTime() - began) / 1e9;
     }
 
-    /** The request that casts the ballot of the voter {@code n}. */
     PlannedRequest ballot(long n) {
         Voter voter = voters.get((int) n);
         return request(voter, voter.ballot);
@@ -183,9 +159,5 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
                 Map.of("secret", "belenios-3.3.0"),
                 "endsAt",
                 endsAt.toString());
-    }
-
-    private static <T> List<T> mapVoters(int voters, IntFunction<T> ofVoter) {
-        return Parallel.map(IntStream.range(0, voters).boxed().toList(), ofVoter::apply);
     }
 }

@@ -65,8 +65,7 @@ public final class LoginBenchmark implements Benchmark {
         Space space = trial.createSpace();
         LongFunction<PlannedRequest> logins = logins(space.registerMembers(MEMBERS));
         space.openProposals(20);
-        PlannedRequest list =
-                PlannedRequest.get("/api/v1/proposals?spaceId=" + space.id()).ofKind("list");
+        PlannedRequest list = PlannedRequest.get(space.proposalsPath()).ofKind("list");
         RawHashes raw = new RawHashes();
         trial.warmUp(500, CALM, _ -> list);
         trial.warmUp(25, CALM, logins);

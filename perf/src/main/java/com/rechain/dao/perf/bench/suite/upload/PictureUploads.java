@@ -34,7 +34,6 @@ final class PictureUploads {
         pictures = LongStream.range(0, PICTURES).mapToObj(draw).toList();
     }
 
-    /** The next file. */
     byte[] file() {
         return file(nextNumber.getAndIncrement());
     }

@@ -28,7 +28,6 @@ record BrowserRequests(Person person, Visitors.Group space, UUID proposal, List<
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final int NAMES = 5;
 
-    /** The body of a new proposal. */
     static String draft(UUID spaceId) {
         return """
         {"spaceId":"%s","title":"A proposal of the bench","body":"%s","system":"basic","endsAt":"%s"}\

@@ -134,7 +134,6 @@ final class Crowd implements AutoCloseable {
         return round;
     }
 
-    /** Closes all connections. The next load opens new ones. */
     void disconnectAll() {
         generator.close();
         generator = generator();

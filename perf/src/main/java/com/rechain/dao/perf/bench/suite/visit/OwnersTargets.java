@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Measures the project owner's performance targets while all simulated people are active. */
 final class OwnersTargets {
@@ -114,17 +113,9 @@ final class OwnersTargets {
         for (int round = 0; round < trial.roundCount(); round++) {
             trial.figures().add(RATE, search.findHighestRate());
         }
-        trial.figures()
-                .add(
-                        CONNECTIONS,
-                        Stream.of(platform.backing().primary(), platform.backing().replica())
-                                .mapToLong(server ->
-                                        Sql.on(server)
-                                                .list(
-                                                        "SHOW GLOBAL STATUS LIKE 'Max_used_connections'",
-                                                        row -> row.getLong(2))
-                                                .getFirst())
-                                .sum());
+        long primary = Sql.on(platform.backing().primary()).maxUsedConnections();
+        long replica = Sql.on(platform.backing().replica()).maxUsedConnections();
+        trial.figures().add(CONNECTIONS, (double) (primary + replica));
     }
 
     /** The probes to send with the n-th page: each kind once a second, uploads less often. */

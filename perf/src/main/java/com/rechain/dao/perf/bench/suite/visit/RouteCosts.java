@@ -122,13 +122,10 @@ final class RouteCosts {
                                 (nanos - seconds * idlePerSecond.nanos().getOrDefault(name, 0L))
                                         / 1e3
                                         / result.sent()));
-        costs.put(route, new Cost(micros));
+        Cost cost = new Cost(micros);
+        costs.put(route, cost);
         System.out.printf(
-                Locale.ROOT,
-                "    %,6.0f µs  %s  %s%n",
-                new Cost(micros).all(),
-                route,
-                result.statuses());
+                Locale.ROOT, "    %,6.0f µs  %s  %s%n", cost.all(), route, result.statuses());
     }
 
     private CpuTime cpu() {

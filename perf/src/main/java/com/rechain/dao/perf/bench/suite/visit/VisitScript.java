@@ -47,7 +47,6 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
         return read(root, "today");
     }
 
-    /** The requests of the released web app. */
     static VisitScript released(Path root) throws IOException {
         return read(root, "released");
     }
@@ -63,7 +62,6 @@ record VisitScript(Map<String, List<List<Line>>> steps) {
                 .toList();
     }
 
-    /** The distinct routes of all steps. */
     List<String> routes() {
         return steps.values().stream()
                 .flatMap(List::stream)

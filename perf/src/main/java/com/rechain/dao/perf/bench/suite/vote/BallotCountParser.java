@@ -15,7 +15,6 @@ final class BallotCountParser {
     private int number;
     private int latest = -1;
 
-    /** Reads all bytes of {@code piece}. */
     void read(ByteBuffer piece) {
         while (piece.hasRemaining()) {
             byte next = piece.get();

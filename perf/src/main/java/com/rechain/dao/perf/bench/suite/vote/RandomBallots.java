@@ -68,7 +68,7 @@ record RandomBallots(Rules rules, int options, List<JsonNode> choices) {
         JsonNodeFactory json = JsonNodeFactory.instance;
         return switch (system) {
             case BASIC, OPTIMISTIC, SINGLE_CHOICE -> IntNode.valueOf(1 + random.nextInt(options));
-            case APPROVAL, BUDGET -> {
+            case APPROVAL, BUDGET, BORDA, RANKED_CHOICE, STV, COPELAND, SCHULZE -> {
                 ArrayNode list = json.arrayNode();
                 order(options, random).subList(0, 1 + random.nextInt(options)).forEach(list::add);
                 yield list;
@@ -79,13 +79,6 @@ record RandomBallots(Rules rules, int options, List<JsonNode> choices) {
                         .subList(0, 3)
                         .forEach(option -> points.put(option.toString(), 1 + random.nextInt(10)));
                 yield points;
-            }
-            case BORDA, RANKED_CHOICE, STV, COPELAND, SCHULZE -> {
-                ArrayNode ranking = json.arrayNode();
-                order(options, random)
-                        .subList(0, 1 + random.nextInt(options))
-                        .forEach(ranking::add);
-                yield ranking;
             }
         };
     }

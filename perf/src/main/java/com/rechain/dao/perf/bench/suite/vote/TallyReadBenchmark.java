@@ -43,11 +43,10 @@ public final class TallyReadBenchmark implements Benchmark {
     private static final String COUNT =
             """
             INSERT INTO tally_counter (proposal_id, choice, shard, weight, ballots)
-            SELECT proposal_id, choice, CONV(RIGHT(HEX(voter_id), 1), 16, 10) %% 8, SUM(weight), COUNT(*)
+            SELECT proposal_id, choice, CONV(RIGHT(HEX(voter_id), 1), 16, 10) % 8, SUM(weight), COUNT(*)
             FROM ballot WHERE proposal_id = ?
-            GROUP BY proposal_id, choice, CONV(RIGHT(HEX(voter_id), 1), 16, 10) %% 8\
-            """
-                    .formatted();
+            GROUP BY proposal_id, choice, CONV(RIGHT(HEX(voter_id), 1), 16, 10) % 8\
+            """;
 
     @Override
     public BenchmarkDeclaration declaration() {
