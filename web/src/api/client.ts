@@ -5,8 +5,8 @@ import { Store } from "../store";
 import { track } from "../telemetry";
 import { accessToken, renewAccessToken } from "./account/session";
 import { freshnessToken, recordWrite } from "./http/freshness";
-import { withLabels } from "./labelled-names";
-import { noteBallot } from "./my-ballots";
+import { withWalletPrefixes } from "./labelled-names";
+import { updateAfterBallot } from "./my-ballots";
 import { networkProblem, type Problem, readProblem } from "./problem";
 import type {
   Arguments,
@@ -98,7 +98,7 @@ async function send(method: Method, template: string, request: Request): Promise
       spaceChanges++;
     }
     if (method === "put" && template === "/api/v1/proposals/{id}/ballot") {
-      noteBallot(`${request.path?.id}`, result !== null);
+      updateAfterBallot(`${request.path?.id}`, result !== null);
     }
     if (result !== null) {
       // Rejects a response for another proposal: voters, trustees and auditors identify a vote by its URL.
@@ -204,7 +204,7 @@ async function readJson(method: Method, response: Response): Promise<ApiResponse
   const stored = response.headers.get("Dao-Stored-At");
   storedAt.set(stored === null ? null : new Date(stored));
   return {
-    data: hasJson ? await withLabels(await response.json(), findPeople) : undefined,
+    data: hasJson ? await withWalletPrefixes(await response.json(), findPeople) : undefined,
     etag: response.headers.get("ETag"),
   };
 }

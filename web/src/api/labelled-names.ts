@@ -17,7 +17,10 @@ const LIKE_AN_ADDRESS = /^[^\p{L}\d]*[0oοо][x×χх](\w{20}|\S* ?(\.\.|··|�
 type Answer = Named & { items?: Named[]; people?: { items: Named[] } };
 
 /** Rewrites the display names in `data` in place. `find` loads profiles where the response lacks a wallet's address. */
-export async function withLabels(data: Answer | null, find: (ids: string[]) => Promise<Named[]>): Promise<unknown> {
+export async function withWalletPrefixes(
+  data: Answer | null,
+  find: (ids: string[]) => Promise<Named[]>,
+): Promise<unknown> {
   // Skips the user's own account (the only one with a time zone), because the profile form needs the plain name.
   const people = [data, data?.items, data?.people?.items]
     .flat()

@@ -4,7 +4,7 @@ import { useStore } from "../store";
 import { account } from "./account/session";
 import { fetchRaw } from "./http/fetch-raw";
 import { isStreamUnsupported, openStream, pause, untilVisible } from "./http/stream";
-import { knownPending, notePending } from "./my-ballots";
+import { cachePendingVotes, knownPending } from "./my-ballots";
 import { Problem } from "./problem";
 import { provide } from "./queries";
 import type { Schemas } from "./types";
@@ -12,7 +12,7 @@ import type { Schemas } from "./types";
 type Tally = Schemas["TallyView"];
 
 /** The payload of the `mine` event: the user's ballot status and pending votes. */
-interface Own {
+interface OwnBallotEvent {
   status: Schemas["BallotStatus"];
   pending?: Schemas["PagePendingVote"];
 }
@@ -68,7 +68,7 @@ export function useLiveTally(
 /** Makes `useGet` take the ballot status from the `mine` event. Call the result with the event, or with null. */
 function provideStatusFromStream(id: string): OwnListener {
   let listener: OwnListener = () => {};
-  const status = new Promise<Own["status"] | undefined>((resolve) => {
+  const status = new Promise<OwnBallotEvent["status"] | undefined>((resolve) => {
     listener = (own) => resolve(own?.status);
     setTimeout(() => resolve(undefined), OWN_STATUS_TIMEOUT_MS);
   });
@@ -76,7 +76,7 @@ function provideStatusFromStream(id: string): OwnListener {
   return listener;
 }
 
-type OwnListener = (own: Own | null) => void;
+type OwnListener = (own: OwnBallotEvent | null) => void;
 
 /** Calls `onTally` at each change, until `signal` aborts or the vote ends. */
 export async function watch(
@@ -144,9 +144,9 @@ async function stream(id: string, state: WatchState, emit: (tally: Tally) => voi
   try {
     for await (const event of openStream(address, { signal, lastEvent, idleTimeout: IDLE_TIMEOUT_MS })) {
       if (event.name === "mine") {
-        const own: Own = JSON.parse(event.data);
+        const own: OwnBallotEvent = JSON.parse(event.data);
         if (own.pending) {
-          notePending(own.pending);
+          cachePendingVotes(own.pending);
         }
         onOwn?.(own);
         continue;

@@ -21,7 +21,7 @@ account.watch(forgetAll);
 globalThis.document?.addEventListener("visibilitychange", forgetAll);
 
 /** Caches the `voted` flags. Pass only summaries loaded for this user, not the ones that all members share. */
-export function noteSummaries(summaries: readonly Schemas["VoteSummary"][]): void {
+export function cacheVotedFlags(summaries: readonly Schemas["VoteSummary"][]): void {
   for (const { proposalId, state, voted: hasBallot } of summaries) {
     const isFinal = hasBallot || !OPEN_STATES.includes(state);
     voted.set(proposalId, { hasBallot, until: isFinal ? Infinity : Date.now() + NOT_VOTED_TTL_MS });
@@ -34,7 +34,7 @@ export function hasVoted(id: string, isFinal = false): boolean | undefined {
   return known && known.until > (isFinal ? Number.MAX_VALUE : Date.now()) ? known.hasBallot : undefined;
 }
 
-export function notePending(page: Pending): void {
+export function cachePendingVotes(page: Pending): void {
   pending = { page, until: Date.now() + PENDING_TTL_MS };
 }
 
@@ -47,7 +47,7 @@ export function knownPending(): Pending | null {
 }
 
 /** Updates the caches after this tab has sent a ballot. `isStored` says whether the server accepted it. */
-export function noteBallot(id: string, isStored: boolean): void {
+export function updateAfterBallot(id: string, isStored: boolean): void {
   voted.delete(id);
   if (pending !== null && isStored) {
     pending.page = { ...pending.page, items: pending.page.items.filter(({ proposalId }) => proposalId !== id) };

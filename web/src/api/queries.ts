@@ -50,7 +50,7 @@ export function provide<P extends PathOf<"get"> & keyof Paths>(
 }
 
 /** Discards the prefetched responses that no page has used. */
-export function dropProvided(): void {
+export function clearPrefetched(): void {
   prefetched.clear();
 }
 

@@ -1,7 +1,7 @@
 // Loads vote summaries for a list: from the page's response, or else with one request for all cards.
 import { batched } from "./batch";
 import { api, storedAt } from "./client";
-import { hasVoted, noteSummaries } from "./my-ballots";
+import { cacheVotedFlags, hasVoted } from "./my-ballots";
 import type { Schemas } from "./types";
 
 type Summary = Schemas["VoteSummary"];
@@ -20,7 +20,7 @@ const loadOwn = batched(
   async (id) => {
     const answer = await api.get("/api/v1/vote-summaries", { query: { id } });
     if (storedAt.value === null) {
-      noteSummaries(answer.data.items);
+      cacheVotedFlags(answer.data.items);
     }
     return answer;
   },

@@ -6,7 +6,7 @@ import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
 import type { Election, SecretVote } from "../secret/election";
 import { checkTrustees } from "../secret/trustees";
-import { faultOf, fetchInclusion, type Inclusion } from "./log/inclusion";
+import { checkInclusion, fetchInclusion, type Inclusion } from "./log/inclusion";
 import { formatFingerprint } from "./log/note";
 import type { LogFault } from "./log/remembered";
 
@@ -46,7 +46,7 @@ export async function checkElectionKey(
     [setup, published].map(async (record) => awaitInclusion(vote.id, await sha256Hex(record))),
   );
   for (const inclusion of inclusions) {
-    const fault = inclusion ? await faultOf(inclusion) : "entries";
+    const fault = inclusion ? await checkInclusion(inclusion) : "entries";
     if (fault !== null) {
       throw new KeyRefusedError(fault === "entries" || fault === "signature" ? null : fault);
     }

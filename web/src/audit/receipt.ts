@@ -35,24 +35,9 @@ export async function hasValidHash({ ballotHash, ...ballot }: Schemas["Receipt"]
 }
 
 /** The hash of the ballot's label: the log record just before the ballot, which names its voter. */
-export async function labelHash({
-  ballotHash,
-  castBy,
-  proposalId,
-  revision,
-  nonce,
-  voterId,
-}: Schemas["Receipt"]): Promise<string> {
+export async function labelHash(receipt: Schemas["Receipt"]): Promise<string> {
+  const { ballotHash, castBy, proposalId, revision, nonce, voterId } = receipt;
   const salt = (await sha256Hex(`label ${nonce}`)).slice(0, 32);
-  return sha256Hex(
-    canonicalJson({
-      ballotHash,
-      ...(castBy && { castBy }),
-      kind: "BALLOT",
-      proposalId,
-      revision: String(revision),
-      salt,
-      voterId,
-    }),
-  );
+  const label = { kind: "BALLOT", ballotHash, proposalId, revision: String(revision), salt, voterId };
+  return sha256Hex(canonicalJson({ ...label, ...(castBy && { castBy }) }));
 }

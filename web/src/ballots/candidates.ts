@@ -70,17 +70,14 @@ export function orderOf(rules: Rules, names: readonly string[]): number[] {
   return rules.method?.shuffled ? all.sort((one, other) => lotOf(one) - lotOf(other)) : all;
 }
 
-/** The text of a proposal without its candidates. */
-export function introOf({
-  body,
-  choices,
-  system,
-  rules,
-}: {
+interface Wording {
   body: string;
   choices: readonly string[];
   system: string;
   rules: Rules | null;
-}): string {
+}
+
+/** The text of a proposal without its candidates. */
+export function introOf({ body, choices, system, rules }: Wording): string {
   return isElection(rules?.system ?? system, rules ?? {}) ? splitProfiles(body, choices).intro : body;
 }

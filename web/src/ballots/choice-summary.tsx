@@ -39,7 +39,7 @@ export function ChoiceSummary({
     const entries = toRanking(choice);
     const ranks = rankNumbers(entries);
     return (
-      <Lines
+      <ChoiceLines
         lines={entries.map(({ option }, i) => ({ label: labelOf(option), before: formatNumber(ranks[i] ?? 0) }))}
       />
     );
@@ -49,13 +49,13 @@ export function ChoiceSummary({
     return named.length === 0 ? (
       <p class="chosen">{text(isElection(system, rules) ? "blank" : "none")}</p>
     ) : (
-      <Lines lines={named.map((option) => ({ label: labelOf(option), before: <Icon name="check" /> }))} />
+      <ChoiceLines lines={named.map((option) => ({ label: labelOf(option), before: <Icon name="check" /> }))} />
     );
   }
   const total = String(totalPoints(choice));
   const points = Object.entries(choice as Record<string, number>).filter(([, given]) => given > 0);
   return (
-    <Lines
+    <ChoiceLines
       lines={points.map(([option, given]) => ({
         label: labelOf(Number(option)),
         before: kind === "split" ? formatShare(String(given), total) : formatNumber(given),
@@ -64,7 +64,7 @@ export function ChoiceSummary({
   );
 }
 
-function Lines({ lines }: { lines: { label: string; before: ComponentChildren }[] }) {
+function ChoiceLines({ lines }: { lines: { label: string; before: ComponentChildren }[] }) {
   return (
     <ul class="chosen">
       {lines.map(({ label, before }) => (

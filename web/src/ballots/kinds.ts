@@ -77,19 +77,17 @@ export function validateBallot(
     case "score":
       return totalPoints(value) === 0 ? error("flaw.points") : null;
     case "split":
-      return totalPoints(value) === 0
-        ? error("flaw.points")
-        : totalPoints(value) > MAX_PARTS
-          ? error("flaw.parts", MAX_PARTS)
-          : null;
+      if (totalPoints(value) === 0) {
+        return error("flaw.points");
+      }
+      return totalPoints(value) > MAX_PARTS ? error("flaw.parts", MAX_PARTS) : null;
     case "order": {
       const selected = ((value as number[][] | null) ?? []).flat().length;
-      const isWhole = method.partial !== false || selected >= choices.length - withdrawn.length;
-      return selected === 0
-        ? error("flaw.order")
-        : isWhole
-          ? null
-          : error("flaw.all", choices.length - withdrawn.length);
+      const standing = choices.length - withdrawn.length;
+      if (selected === 0) {
+        return error("flaw.order");
+      }
+      return method.partial === false && selected < standing ? error("flaw.all", standing) : null;
     }
   }
 }

@@ -12,7 +12,7 @@ const MAX_STEPS = 100;
 export function SplitBallot(props: BallotProps) {
   const total = String(totalPoints(props.value));
   return (
-    <Rows {...props}>
+    <PointRows {...props}>
       {({ label, points, change }) => (
         <>
           <Stepper label={label} value={points} max={MAX_PARTS} onChange={change} />
@@ -22,7 +22,7 @@ export function SplitBallot(props: BallotProps) {
           <ProgressBar label={label} part={String(points)} whole={total} />
         </>
       )}
-    </Rows>
+    </PointRows>
   );
 }
 
@@ -30,7 +30,7 @@ export function SplitBallot(props: BallotProps) {
 export function ScoreBallot(props: BallotProps) {
   const maxPoints = Number(props.rules.method?.most ?? 10);
   return (
-    <Rows {...props}>
+    <PointRows {...props}>
       {({ label, points, change }) =>
         maxPoints > MAX_STEPS ? (
           <Stepper label={label} value={points} max={maxPoints} onChange={change} />
@@ -48,7 +48,7 @@ export function ScoreBallot(props: BallotProps) {
           </>
         )
       }
-    </Rows>
+    </PointRows>
   );
 }
 
@@ -58,7 +58,12 @@ interface Row {
   change(points: number): void;
 }
 
-function Rows({ choices, value, onChange, children }: BallotProps & { children(row: Row): preact.ComponentChildren }) {
+function PointRows({
+  choices,
+  value,
+  onChange,
+  children,
+}: BallotProps & { children(row: Row): preact.ComponentChildren }) {
   const { field, matches } = useOptionSearch(choices);
   const given = (value ?? {}) as Record<string, number>;
   return (

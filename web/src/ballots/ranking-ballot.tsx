@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { Icon, type IconName } from "../components/picture/icon";
+import { Icon } from "../components/picture/icon";
 import { messages } from "../i18n/messages";
 import { CandidateRow } from "./candidate-row";
 import type { BallotProps } from "./kinds";
@@ -9,7 +9,9 @@ import { useDragToReorder } from "./use-drag-to-reorder";
 
 const text = messages<typeof import("../i18n/ballot.en.json")>("ballot");
 
-type Step = "up" | "down" | "level" | "remove";
+const STEP_ICONS = { up: "up", down: "down", level: "equal", remove: "close" } as const;
+
+type Step = keyof typeof STEP_ICONS;
 
 /**
  * A ballot that ranks options. Voters add them by pressing and reorder them by dragging or with buttons. Changes are
@@ -53,6 +55,7 @@ export function RankingBallot({ system, rules, choices, withdrawn = [], value, o
   };
 
   const ranks = rankNumbers(entries);
+  const movable = (option: number, at: number) => ({ option, at, press, name: labelOf(option) });
   return (
     <div class="order" ref={focus.within}>
       <p class="hidden" role="status">
@@ -75,30 +78,10 @@ export function RankingBallot({ system, rules, choices, withdrawn = [], value, o
                 {labelOf(option)}
               </span>
               <span class="moves">
-                {allowsTies && at > 0 && (
-                  <MoveButton
-                    step="level"
-                    icon="equal"
-                    {...{ option, at, press }}
-                    name={labelOf(option)}
-                    isPressed={isTied}
-                  />
-                )}
-                <MoveButton
-                  step="up"
-                  icon="up"
-                  {...{ option, at, press }}
-                  name={labelOf(option)}
-                  isDisabled={at === 0}
-                />
-                <MoveButton
-                  step="down"
-                  icon="down"
-                  {...{ option, at, press }}
-                  name={labelOf(option)}
-                  isDisabled={at === entries.length - 1}
-                />
-                <MoveButton step="remove" icon="close" {...{ option, at, press }} name={labelOf(option)} />
+                {allowsTies && at > 0 && <MoveButton {...movable(option, at)} step="level" isPressed={isTied} />}
+                <MoveButton {...movable(option, at)} step="up" isDisabled={at === 0} />
+                <MoveButton {...movable(option, at)} step="down" isDisabled={at === entries.length - 1} />
+                <MoveButton {...movable(option, at)} step="remove" />
               </span>
             </li>
           ))}
@@ -129,7 +112,7 @@ export function RankingBallot({ system, rules, choices, withdrawn = [], value, o
 
 interface MoveProps {
   step: Step;
-  icon: IconName;
+
   option: number;
   at: number;
   name: string;
@@ -139,7 +122,7 @@ interface MoveProps {
 }
 
 /** Moves an option. At the end of the list it is only marked as disabled, so that it keeps the focus. */
-function MoveButton({ step, icon, option, at, name, isDisabled = false, isPressed, press }: MoveProps) {
+function MoveButton({ step, option, at, name, isDisabled = false, isPressed, press }: MoveProps) {
   return (
     <button
       type="button"
@@ -150,7 +133,7 @@ function MoveButton({ step, icon, option, at, name, isDisabled = false, isPresse
       aria-pressed={isPressed}
       onClick={() => isDisabled || press(step, at)}
     >
-      <Icon name={icon} />
+      <Icon name={STEP_ICONS[step]} />
     </button>
   );
 }

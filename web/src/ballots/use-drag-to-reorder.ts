@@ -21,14 +21,12 @@ export function useDragToReorder(list: RefObject<HTMLElement>, onMove: (from: nu
       }
     };
     const stop = () => setAt(null);
-    document.addEventListener("pointermove", follow);
-    document.addEventListener("pointerup", stop);
-    document.addEventListener("pointercancel", stop);
-    return () => {
-      document.removeEventListener("pointermove", follow);
-      document.removeEventListener("pointerup", stop);
-      document.removeEventListener("pointercancel", stop);
-    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    document.addEventListener("pointermove", follow, { signal });
+    document.addEventListener("pointerup", stop, { signal });
+    document.addEventListener("pointercancel", stop, { signal });
+    return () => listening.abort();
   }, [isDragging, list]);
 
   const start = (event: PointerEvent, item: number) => {

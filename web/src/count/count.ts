@@ -118,13 +118,8 @@ function decide(vote: CountInput, cast: CastTotals, draw: Draw): Decided {
       return { ...decideByTopScore(scores, isEmpty ? [] : leaders), rounds };
     }
     case "stv": {
-      const { scores, elected, tied, quota, rounds } = new StvCount(
-        groups,
-        options,
-        rules,
-        draw,
-        vote.eligible.withdrawn,
-      );
+      const { withdrawn } = vote.eligible;
+      const { scores, elected, tied, quota, rounds } = new StvCount(groups, options, rules, draw, withdrawn);
       const open = tied.length === 0 ? 0 : Number(rules.method?.seats ?? 1) - elected.length;
       const decision = decideMultiWinner(vote, { winners: elected, tied, open }, cast, draw);
       return { ...decision, scores, quota: quota.toString(), rounds };

@@ -138,10 +138,10 @@ export function leadersOf(scores: readonly Ratio[]): number[] {
 }
 
 function measuresOfBasic(scores: readonly Ratio[], cast: CastTotals, blank = 0n): Measures {
-  const [inFavour, against, abstaining, vetoing] = [0, 1, 2, 3].map((i) => scores[i] ?? Ratio.ZERO) as Four;
+  const [inFavour, against, abstaining, vetoing] = [0, 1, 2, 3].map((i) => scores[i] ?? Ratio.ZERO) as FourScores;
   return { inFavour, against: against.plus(vetoing), abstaining: abstaining.plus(Ratio.of(blank)), vetoing, ...cast };
 }
-type Four = [Ratio, Ratio, Ratio, Ratio];
+type FourScores = [Ratio, Ratio, Ratio, Ratio];
 
 export function measuresOfLeader(best: Ratio, cast: CastTotals): Measures {
   const against = Ratio.of(cast.weight).minus(best);

@@ -31,10 +31,7 @@ export class Ratio {
   }
 
   minus(other: Ratio): Ratio {
-    return Ratio.of(
-      this.numerator * other.denominator - other.numerator * this.denominator,
-      this.denominator * other.denominator,
-    );
+    return this.plus(new Ratio(-other.numerator, other.denominator));
   }
 
   times(other: Ratio): Ratio {
@@ -82,11 +79,7 @@ export class Ratio {
 }
 
 export function sumRatios(all: Iterable<Ratio>): Ratio {
-  let total = Ratio.ZERO;
-  for (const one of all) {
-    total = total.plus(one);
-  }
-  return total;
+  return [...all].reduce((total, one) => total.plus(one), Ratio.ZERO);
 }
 
 export function maxRatio(all: readonly Ratio[]): Ratio {

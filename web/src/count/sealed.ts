@@ -11,13 +11,8 @@ type Vote = Pick<CountInput, "rules" | "eligible" | "urn">;
 /** Checks the quorum. The choices are unknown, so all weight counts for whatever the quorum measures. */
 function quorumOf(vote: Vote, cast: CastTotals) {
   const all = Ratio.of(cast.weight);
-  const quorum = checkQuorum(vote, {
-    inFavour: all,
-    against: all,
-    vetoing: Ratio.ZERO,
-    abstaining: Ratio.ZERO,
-    ...cast,
-  });
+  const measures = { inFavour: all, against: all, vetoing: Ratio.ZERO, abstaining: Ratio.ZERO, ...cast };
+  const quorum = checkQuorum(vote, measures);
   return { quorum, isMissed: !quorum.holds && quorum.base !== "AGAINST" && !vote.rules.survey };
 }
 

@@ -22,7 +22,8 @@ export interface ThresholdChecks {
   veto?: ThresholdCheck;
 }
 
-interface Threshold {
+/** A share such as 1/5, or an amount of weight or people. */
+export interface Threshold {
   comparison: "GT" | "GE";
   amount?: string;
   numerator?: string;

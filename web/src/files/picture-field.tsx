@@ -88,14 +88,14 @@ export function PictureField({ of, children, hasPicture, spaceId, onChange }: Pr
   );
 }
 
-interface NewProps extends Pick<Props, "spaceId"> {
+interface PictureUploadProps extends Pick<Props, "spaceId"> {
   limits: SizeLimits;
   file: File;
   onSave(key: string): Promise<unknown>;
   onEnd(): void;
 }
 
-function PictureUpload({ file, spaceId, limits, onSave, onEnd }: NewProps) {
+function PictureUpload({ file, spaceId, limits, onSave, onEnd }: PictureUploadProps) {
   const describeError = useDescribeError();
   const state = useUpload(file, spaceId, limits);
   const [problem, setProblem] = useState<DisplayError | null>(null);

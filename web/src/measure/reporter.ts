@@ -1,7 +1,7 @@
 // Observes Web Vitals and sends them, with API timings and errors, to the gateway when the page is hidden. `early.ts`
 // loads it after the first page; the app only reaches it through `telemetry.ts`.
 import type { TelemetryEvent } from "../telemetry";
-import { Visit } from "./visit";
+import { VisitMeasurements } from "./visit";
 
 const REPORT_URL = "/api/v1/browser-measurements";
 const MAX_REPORTS = 5;
@@ -18,7 +18,7 @@ interface Interaction extends PerformanceEntry {
 }
 
 const supported = PerformanceObserver.supportedEntryTypes;
-const visit = new Visit(supported.includes("layout-shift"));
+const visit = new VisitMeasurements(supported.includes("layout-shift"));
 const observers: (() => void)[] = [];
 let reports = 0;
 

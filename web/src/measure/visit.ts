@@ -18,7 +18,7 @@ interface View {
   shifts: LayoutShifts;
 }
 
-export class Visit {
+export class VisitMeasurements {
   private views: View[] = [];
   private calls: Report["calls"] = [];
   private errors: Report["errors"] = [];

@@ -207,15 +207,10 @@ function leadOf(result: ResultDocument, model: TallyViewModel): string {
       return text("lead.borda", { points: formatScore(value, model.scoreScale) });
     case "schulze":
       return text("lead.schulze");
-    case "approval":
-      return text("lead.approval", {
-        votes: formatScoreWithUnit(value, model.scoreScale),
-        share: formatOptionShare(model, winner) ?? "",
-      });
     case "quadratic":
       return text("lead.quadratic", { share: formatRatioShare(value, cast) });
     default:
-      return text("lead", {
+      return text(result.system === "approval" ? "lead.approval" : "lead", {
         votes: formatScoreWithUnit(value, model.scoreScale),
         share: formatOptionShare(model, winner) ?? "",
       });

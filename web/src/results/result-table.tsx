@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { Icon, type IconName } from "../components/picture/icon";
 import type { ResultDocument } from "../count/model";
-import { Ratio } from "../count/ratio";
+import { Ratio, sumRatios } from "../count/ratio";
 import { messages } from "../i18n/messages";
 import type { WeightScale } from "../i18n/weights";
 import { formatScore } from "./format";
@@ -52,9 +52,7 @@ interface RoundProps {
 }
 
 function RoundTable({ result, rounds, scale }: RoundProps) {
-  const inactive = rounds.map((round) =>
-    Object.values(round.inactive).reduce((all, weight) => all.plus(Ratio.parse(weight)), Ratio.ZERO),
-  );
+  const inactive = rounds.map((round) => sumRatios(Object.values(round.inactive).map(Ratio.parse)));
   const columns = rounds.map((_, round) => text("round", { round: round + 1 }));
   return (
     <NumberTable columns={columns}>

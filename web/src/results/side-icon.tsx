@@ -1,9 +1,6 @@
 import { Icon, type IconName } from "../components/picture/icon";
 
-const ICONS = { for: "check", against: "close", abstain: "minus", veto: "alert" } as const satisfies Record<
-  string,
-  IconName
->;
+const ICONS = { for: "check", against: "close", abstain: "minus", veto: "alert" } as const;
 
 export type Side = keyof typeof ICONS;
 

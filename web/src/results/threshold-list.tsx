@@ -56,16 +56,5 @@ export function ThresholdList({ thresholds, rules }: Pick<TallyViewModel, "thres
 
 /** A quorum and a veto have their own measures. Other thresholds measure the votes in favour. */
 function measureOf({ name, base }: ThresholdStatus) {
-  return name === "veto"
-    ? "VETO"
-    : name === "quorum"
-      ? (base as
-          | "CAST"
-          | "TURNOUT"
-          | "PRESENT"
-          | "PRESENT_WEIGHT"
-          | "PRESENT_OR_REPRESENTED"
-          | "AGAINST"
-          | "FOR_ABSTAIN")
-      : "FOR";
+  return name === "veto" ? "VETO" : name === "quorum" ? (base as NonNullable<Rules["quorum"]>["base"]) : "FOR";
 }

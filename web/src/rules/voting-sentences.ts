@@ -1,5 +1,6 @@
 // Describes voting rules in plain sentences.
 import { isElection } from "../count/model";
+import type { Threshold } from "../count/thresholds";
 import { formatDuration } from "../i18n/durations";
 import { messages } from "../i18n/messages";
 import { formatNumber, formatShare } from "../i18n/numbers";
@@ -7,14 +8,6 @@ import { formatWeight, unitWeight, type WeightScale } from "../i18n/weights";
 import { PRESETS, type Rules } from "./presets";
 
 const text = messages<typeof import("../i18n/rules.en.json")>("rules");
-
-/** A share such as 1/5, or an amount of weight or people. */
-interface Threshold {
-  comparison: "GE" | "GT";
-  amount?: string;
-  numerator?: string;
-  denominator?: string;
-}
 
 /**
  * `chosen` are the rules of a space or a proposal; defaults apply to the rest. With a `system`, the first sentence says

@@ -2,7 +2,7 @@
 import { invert, minus, ofBase, type Point, read, times, timesPublic, write } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import type { Election } from "./election";
-import { answer, type Ciphertext, commitment, hashScalar, type Proof, randomScalar, scalar } from "./proofs";
+import { type Ciphertext, commitment, hashScalar, type Proof, parseScalar, proofFor, randomScalar } from "./proofs";
 import type { Group } from "./trustees";
 
 /** The encrypted totals of each question. */
@@ -15,7 +15,7 @@ export async function makeDecryption(election: Election, totals: Totals, secret:
   const context = contextOf(election, ofBase(secret));
   const prove = async ({ alpha }: Ciphertext) => {
     const nonce = randomScalar();
-    return answer(await hashScalar(`${context}${write(ofBase(nonce))},${write(times(alpha, nonce))}`), nonce, secret);
+    return proofFor(await hashScalar(`${context}${write(ofBase(nonce))},${write(times(alpha, nonce))}`), nonce, secret);
   };
   return JSON.stringify({
     decryption_factors: totals.map((some) => some.map(({ alpha }) => write(times(alpha, secret)))),
@@ -29,7 +29,7 @@ export function checkDecryption(election: Election, totals: Totals, key: Point, 
   const check = async ({ alpha }: Ciphertext, factor: Point, proof: Proof) => {
     const commitments = [commitment(proof, key), commitment(proof, factor, alpha)].map(write);
     ensure(
-      (await hashScalar(contextOf(election, key) + commitments)) === scalar(proof.challenge),
+      (await hashScalar(contextOf(election, key) + commitments)) === parseScalar(proof.challenge),
       "a false decryption",
     );
     return factor;

@@ -13,7 +13,7 @@ export interface ChainEvent {
   named(field: string): string;
 }
 
-export class Events {
+export class ElectionEvents {
   private next = 0;
 
   constructor(private readonly all: readonly ChainEvent[]) {}
@@ -37,7 +37,7 @@ export class Events {
   }
 }
 
-export async function readEvents(tar: Uint8Array): Promise<Events> {
+export async function readEvents(tar: Uint8Array): Promise<ElectionEvents> {
   const data = new Map<string, string>();
   const all: ChainEvent[] = [];
   for (const { name, text } of filesOf(tar)) {
@@ -51,7 +51,7 @@ export async function readEvents(tar: Uint8Array): Promise<Events> {
       data.set(hash, text);
     }
   }
-  return new Events(all);
+  return new ElectionEvents(all);
 }
 
 function* filesOf(tar: Uint8Array): Generator<{ name: string; text: string }> {

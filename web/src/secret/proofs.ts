@@ -43,7 +43,7 @@ export async function fingerprint(text: string): Promise<string> {
   return btoa(String.fromCharCode(...(await digest(new TextEncoder().encode(text))))).replace("=", "");
 }
 
-export function scalar(text: unknown): bigint {
+export function parseScalar(text: unknown): bigint {
   ensure(typeof text === "string" && /^(0|[1-9]\d{0,75})$/.test(text) && BigInt(text) < ORDER, "no exponent");
   return BigInt(text);
 }
@@ -55,22 +55,25 @@ export function base58(number: bigint): string {
   return Array.from({ length: 22 }, (_, i) => BASE58[Number((number / 58n ** BigInt(21 - i)) % 58n)]).join("");
 }
 
-export function answer(challenge: bigint, nonce: bigint, secret: bigint): Proof {
+export function proofFor(challenge: bigint, nonce: bigint, secret: bigint): Proof {
   return { challenge: String(challenge), response: String(mod(nonce - secret * challenge)) };
 }
 
 /** Recomputes the prover's commitment, assuming that `key` is the prover's secret times `base`. */
 export function commitment({ challenge, response }: Proof, key: Point, base = BASE): Point {
-  return publicSum([base, scalar(response)], [key, scalar(challenge)]);
+  return publicSum([base, parseScalar(response)], [key, parseScalar(challenge)]);
 }
 
 export async function sign(secret: bigint, context: string): Promise<Proof> {
   const nonce = randomScalar();
-  return answer(await hashScalar(context + write(ofBase(nonce))), nonce, secret);
+  return proofFor(await hashScalar(context + write(ofBase(nonce))), nonce, secret);
 }
 
 export async function checkSigned(proof: Proof, key: Point, context: string): Promise<void> {
-  ensure((await hashScalar(context + write(commitment(proof, key)))) === scalar(proof.challenge), "a false signature");
+  ensure(
+    (await hashScalar(context + write(commitment(proof, key)))) === parseScalar(proof.challenge),
+    "a false signature",
+  );
 }
 
 export const readCiphertext = ({ alpha, beta }: WrittenCiphertext): Ciphertext => ({
@@ -134,7 +137,7 @@ export async function prove(
   const commitments = steps.flatMap((step) => [step.alpha, shifted(step, step.error, step.size)]);
   const missing = (await hashScalar(context + commitments.map(write))) - total(steps.map((step) => step.challenge));
   const truth = steps.find(({ error }) => error === 0n);
-  return steps.map((step) => answer(mod(step.challenge + (step === truth ? missing : 0n)), step.random, step.secret));
+  return steps.map((step) => proofFor(mod(step.challenge + (step === truth ? missing : 0n)), step.random, step.secret));
 }
 
 export async function checkProved(
@@ -151,6 +154,6 @@ export async function checkProved(
     sums.set(`${from} ${to}`, sum);
     return [commitment(proof, sum.alpha), commitment(proof, minus(sum.beta, timesPublic(BASE, BigInt(value))), key)];
   });
-  const challenges = mod(total(proofs.map(({ challenge }) => scalar(challenge))));
+  const challenges = mod(total(proofs.map(({ challenge }) => parseScalar(challenge))));
   ensure((await hashScalar(context + commitments.map(write))) === challenges, "a false proof");
 }

@@ -5,7 +5,7 @@ import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
 import { checkSigned, type Proof } from "./proofs";
 
-export interface Signed {
+export interface SignedMessage {
   message: string;
   signature: Proof;
 }
@@ -19,7 +19,7 @@ export interface ProvenKey {
 /** A group whose certificates are checked. */
 export interface Ceremony {
   threshold: number;
-  certs: readonly Signed[];
+  certs: readonly SignedMessage[];
   keys: readonly { verification: Point; encryption: Point }[];
 }
 
@@ -29,12 +29,12 @@ export interface Group {
   keys: readonly Point[];
   key: Point;
   /** Empty for the server's group. */
-  certs: readonly Signed[];
+  certs: readonly SignedMessage[];
   fingerprint: string;
 }
 
 /** The fingerprint that trustees read aloud to each other to compare their group. */
-export async function groupFingerprint(certs: readonly Signed[]): Promise<string> {
+export async function groupFingerprint(certs: readonly SignedMessage[]): Promise<string> {
   return (await sha256Hex(certs.map(({ message }) => message).join("\n"))).slice(0, 32);
 }
 
@@ -54,16 +54,16 @@ export const agreementOf = ({ certs }: Ceremony, coefexps: readonly string[]): s
   `certs_sig|${JSON.stringify({ certs, coefexps })}`;
 
 /** Verifies that `key` signed the message, and returns the message. Throws otherwise. */
-export async function from(key: Point, { message, signature }: Signed): Promise<string> {
+export async function verifiedMessage(key: Point, { message, signature }: SignedMessage): Promise<string> {
   await checkSigned(signature, key, signedContext(message));
   return message;
 }
 
-export async function checkCertificates(threshold: number, sent: readonly Signed[]): Promise<Ceremony> {
+export async function checkCertificates(threshold: number, sent: readonly SignedMessage[]): Promise<Ceremony> {
   ensure(threshold >= 1 && threshold <= sent.length, "a group needs more trustees than it has");
   const keys = sent.map(async (cert, i) => {
     const { context, verification, encryption } = JSON.parse(cert.message);
-    await from(read(verification), cert);
+    await verifiedMessage(read(verification), cert);
     ensure(
       JSON.stringify(context) === JSON.stringify(seatOf(sent.length, threshold, i + 1)),
       "a certificate of another seat",
@@ -81,12 +81,12 @@ export async function checkCertificates(threshold: number, sent: readonly Signed
 export async function checkCoefficients(
   ceremony: Ceremony,
   signer: Point,
-  signed: Signed,
+  signed: SignedMessage,
   signature: Proof,
 ): Promise<Point[]> {
-  const coefexps: string[] = JSON.parse(await from(signer, signed)).coefexps;
+  const coefexps: string[] = JSON.parse(await verifiedMessage(signer, signed)).coefexps;
   ensure(coefexps.length === ceremony.threshold, "a polynomial has the wrong degree");
-  await from(signer, { message: agreementOf(ceremony, coefexps), signature });
+  await verifiedMessage(signer, { message: agreementOf(ceremony, coefexps), signature });
   return coefexps.map(read);
 }
 
@@ -122,8 +122,8 @@ async function checkKey({ pok, public_key }: ProvenKey): Promise<Point> {
 
 interface Parameters {
   threshold: number;
-  certs: Signed[];
-  coefexps: Signed[];
+  certs: SignedMessage[];
+  coefexps: SignedMessage[];
   signatures: Proof[];
   verification_keys: Required<ProvenKey>[];
 }
@@ -132,12 +132,12 @@ async function checkGroup({ threshold, certs, coefexps, signatures, verification
   const ceremony = await checkCertificates(threshold, certs);
   const polynomials = await Promise.all(
     ceremony.keys.map(({ verification }, i) =>
-      checkCoefficients(ceremony, verification, coefexps[i] as Signed, signatures[i] as Proof),
+      checkCoefficients(ceremony, verification, coefexps[i] as SignedMessage, signatures[i] as Proof),
     ),
   );
   const keys = ceremony.keys.map(async ({ verification }, i) => {
     const proven = verification_keys[i] as Required<ProvenKey>;
-    await from(verification, { message: proven.public_key, signature: proven.signature });
+    await verifiedMessage(verification, { message: proven.public_key, signature: proven.signature });
     ensure(
       write(sumOf(polynomials.map((one) => valueAt(i + 1, one)))) === proven.public_key,
       "a share does not fit its group",

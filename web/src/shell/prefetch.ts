@@ -3,8 +3,8 @@
 import { account } from "../api/account/session";
 import { api, storedAt } from "../api/client";
 import { providePeople } from "../api/lookups";
-import { notePending, noteSummaries } from "../api/my-ballots";
-import { dropProvided, prefetch, provide } from "../api/queries";
+import { cachePendingVotes, cacheVotedFlags } from "../api/my-ballots";
+import { clearPrefetched, prefetch, provide } from "../api/queries";
 import { provideSummaries } from "../api/summaries";
 import type { ResponseBody, Schemas } from "../api/types";
 import { COVER_SIZES, preloadPicture } from "../components/picture/preload";
@@ -59,9 +59,9 @@ export async function prefetchStart(): Promise<void> {
   const part = loadPage((query) => api.get("/api/v1/pages/start", { query }));
   void part("votes").then((votes) => {
     if (votes && storedAt.value === null) {
-      noteSummaries(votes.summaries);
+      cacheVotedFlags(votes.summaries);
       if (!votes.pending.nextCursor) {
-        notePending(votes.pending);
+        cachePendingVotes(votes.pending);
       }
     }
   });
@@ -111,7 +111,7 @@ export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise
 // Data prefetched for one page must not be shown on a later one.
 isNavigating.watch((begins) => {
   if (begins) {
-    dropProvided();
+    clearPrefetched();
     provideSummaries(Promise.resolve([]));
   }
 });

@@ -21,18 +21,18 @@ const numberOf = (text: string, digits: string) =>
   [...text].reduce((so, digit) => so * BigInt(digits.length) + BigInt(digits.indexOf(digit)), 0n);
 
 /** Re-encodes the Base58 code as 26 case-insensitive Base32 characters. */
-function inOneCase(code: string): string {
+function toBase32(code: string): string {
   const number = numberOf(code, BASE58);
   return Array.from({ length: 26 }, (_, i) => BASE32[Number((number >> BigInt(5 * (25 - i))) & 31n)]).join("");
 }
 
-export const formatCode = (code: string): string => inOneCase(code).replace(/.{4}(?=.)/g, "$&-");
+export const formatCode = (code: string): string => toBase32(code).replace(/.{4}(?=.)/g, "$&-");
 
 /** The link in the QR code. Browsers do not send what follows the `#`. */
 export function sheetLink(origin: string, code: string): string {
   const { group, logKey, facts } = new TrusteeMemory(code);
   const opened = facts.filter((fact) => fact.startsWith("o")).slice(0, MAX_OPENED);
-  return `${origin}/trustee#${[inOneCase(code), group && `g${group}`, logKey && `k${logKey}`, ...opened].filter(Boolean).join(".")}`;
+  return `${origin}/trustee#${[toBase32(code), group && `g${group}`, logKey && `k${logKey}`, ...opened].filter(Boolean).join(".")}`;
 }
 
 /** Reads a typed code, the link of a sheet, or the whole text of one; null if it has no code. */
@@ -54,7 +54,7 @@ const digitsIn = (typed: string) =>
 
 /** Whether someone has typed at least the first four characters of a code. */
 export const beginsWith = (code: string, typed: string): boolean =>
-  digitsIn(typed).length >= 4 && inOneCase(code).startsWith(digitsIn(typed));
+  digitsIn(typed).length >= 4 && toBase32(code).startsWith(digitsIn(typed));
 
 function codeIn(line: string): string | null {
   const typed = line.replace(/[\s\u2010-\u2015-]/g, "");

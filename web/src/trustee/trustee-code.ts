@@ -4,20 +4,20 @@
 import { minus, mod, ofBase, type Point, plus, read, times, write } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { digest, fromHex, toHex } from "../crypto/sha256";
-import { base58, hashScalar, type Proof, randomScalar, scalar, sign } from "../secret/proofs";
+import { base58, hashScalar, type Proof, parseScalar, randomScalar, sign } from "../secret/proofs";
 import {
   agreementOf,
   type Ceremony,
   checkCertificates,
   checkCoefficients,
-  from,
   type Group,
   groupFingerprint,
   keyContext,
-  type Signed,
+  type SignedMessage,
   seatOf,
   signedContext,
   valueAt,
+  verifiedMessage,
 } from "../secret/trustees";
 import { TrusteeMemory } from "./trustee-memory";
 
@@ -33,7 +33,7 @@ export interface Place {
 interface Polynomial {
   polynomial: string;
   secrets: string[];
-  coefexps: Signed;
+  coefexps: SignedMessage;
   signature: Proof;
 }
 
@@ -96,7 +96,7 @@ export class TrusteeKeys {
     for (const [i, { verification }] of ceremony.keys.entries()) {
       const { secrets, coefexps, signature }: Polynomial = JSON.parse(place.polynomials[i] ?? "");
       const coefficients = await checkCoefficients(ceremony, verification, coefexps, signature);
-      const value = scalar((await this.receive(verification, secrets[place.index - 1] ?? "")).secret);
+      const value = parseScalar((await this.receive(verification, secrets[place.index - 1] ?? "")).secret);
       ensure(write(ofBase(value)) === write(valueAt(place.index, coefficients)), "a trustee has sent a wrong secret");
       share = mod(share + value);
     }
@@ -119,7 +119,7 @@ export class TrusteeKeys {
   /** Decrypts a stored share to its secret and, if present, the log key. Rejects if it belongs to another code. */
   async open(share: string): Promise<{ secret: bigint; logKey: string | undefined }> {
     const { decryption_key, log_key } = await this.receive(ofBase(this.signing), share);
-    return { secret: scalar(decryption_key), logKey: log_key };
+    return { secret: parseScalar(decryption_key), logKey: log_key };
   }
 
   /** Verifies the group's certificates and stores its fingerprint, because a code may take part in only one group. */
@@ -135,7 +135,7 @@ export class TrusteeKeys {
     return ceremony;
   }
 
-  private async sign(message: string): Promise<Signed> {
+  private async sign(message: string): Promise<SignedMessage> {
     return { message, signature: await sign(this.signing, signedContext(message)) };
   }
 
@@ -155,7 +155,9 @@ export class TrusteeKeys {
   private async receive(sender: Point, encrypted: string): Promise<Record<string, string | undefined>> {
     const { alpha, beta, data } = JSON.parse(encrypted);
     const plain = await aes("decrypt", minus(read(beta), times(read(alpha), this.receiving)), alpha, fromHex(data));
-    const { recipient, message } = JSON.parse(await from(sender, JSON.parse(new TextDecoder().decode(plain))));
+    const { recipient, message } = JSON.parse(
+      await verifiedMessage(sender, JSON.parse(new TextDecoder().decode(plain))),
+    );
     ensure(recipient === write(ofBase(this.receiving)), "a message is for another trustee");
     return JSON.parse(message);
   }

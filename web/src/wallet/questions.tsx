@@ -13,7 +13,7 @@ async function loadText() {
 }
 
 /** Null if the person closes the dialog. */
-async function show<T>(title: "choose" | "apps", content: (answer: (value: T) => void) => ComponentChildren) {
+async function showDialog<T>(title: "choose" | "apps", content: (answer: (value: T) => void) => ComponentChildren) {
   const text = await loadText();
   const outlet = document.body.appendChild(document.createElement("div"));
   const chosen = await new Promise<T | null>((answer) =>
@@ -30,7 +30,7 @@ async function show<T>(title: "choose" | "apps", content: (answer: (value: T) =>
 }
 
 export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<InstalledWallet | null> {
-  return show<InstalledWallet>("choose", (answer) =>
+  return showDialog<InstalledWallet>("choose", (answer) =>
     wallets.map((wallet) => (
       <button key={wallet.id} type="button" class="button" dir="auto" onClick={() => answer(wallet)}>
         {wallet.name}
@@ -39,7 +39,7 @@ export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<Insta
   );
 }
 
-export const offerApps = () => show("apps", () => <AppLinks />);
+export const offerApps = () => showDialog("apps", () => <AppLinks />);
 
 export async function confirmChain(id: number, reason: "why" | "refused"): Promise<boolean> {
   const [chain, text] = await Promise.all([chainName(id), loadText()]);

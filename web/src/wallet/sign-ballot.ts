@@ -7,12 +7,12 @@ import { canonicalJson } from "../crypto/canonical-json";
 import { WalletError } from "./provider";
 import { confirmRevision } from "./questions";
 import { canonicalChoice, canonicalReason, type ShownProposal, signedVoteOf } from "./shown-ballot";
-import { type RememberedBallot, SignatureMemory, type SignedBallot } from "./signature-memory";
+import { type RememberedBallot, revisionOf, SignatureMemory, type SignedBallot } from "./signature-memory";
 import { signTypedData } from "./signing";
 import { type TypedBallot, typedBallot, withShares } from "./typed-ballot";
 import type { Wallet } from "./wallet";
 
-type MadeBallot = Omit<SignedBallot, "signed">;
+type UnsignedBallot = Omit<SignedBallot, "signed">;
 
 /** The state left by this wallet's earlier attempts. */
 export interface Attempts {
@@ -31,7 +31,7 @@ const MAX_REVISION = 2 ** 31 - 1;
 export async function signBallot(
   wallet: Wallet,
   proposal: ShownProposal,
-  made: MadeBallot,
+  made: UnsignedBallot,
   { stored, refusal }: Attempts,
 ): Promise<SignedBallot | null> {
   const { ballot, typedAs, offered } = await build(wallet.address, proposal, made);
@@ -67,7 +67,7 @@ export async function signBallot(
 }
 
 /** Builds the ballot locally. The platform's typed data is only compared, to avoid signing a ballot it would reject. */
-async function build(voter: string, proposal: ShownProposal, made: MadeBallot) {
+async function build(voter: string, proposal: ShownProposal, made: UnsignedBallot) {
   const vote = await signedVoteOf(proposal);
   const choice = canonicalChoice(made.choice, proposal);
   const body = { voter, ...contentOf({ ...made, choice }) };
@@ -88,7 +88,7 @@ async function sign(
   wallet: Wallet,
   memory: SignatureMemory,
   typed: TypedBallot,
-  made: MadeBallot,
+  made: UnsignedBallot,
   highest = memory.highest,
 ): Promise<SignedBallot> {
   const { voter, revision, chainId } = typed.message;
@@ -121,7 +121,5 @@ function checkedRevision(named: unknown): number {
   return named;
 }
 
-const contentOf = ({ choice, reason, encrypted }: MadeBallot) =>
+const contentOf = ({ choice, reason, encrypted }: UnsignedBallot) =>
   encrypted === undefined ? { choice, reason } : { encrypted };
-
-const revisionOf = ({ ballot }: RememberedBallot) => ballot.signed.revision;

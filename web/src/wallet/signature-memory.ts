@@ -17,6 +17,8 @@ export interface RememberedBallot {
   typed: TypedBallot;
 }
 
+export const revisionOf = ({ ballot }: RememberedBallot) => ballot.signed.revision;
+
 export class SignatureMemory {
   private readonly name: string;
 
@@ -35,7 +37,6 @@ export class SignatureMemory {
   }
 
   remember(one: RememberedBallot): void {
-    const revisionOf = ({ ballot }: RememberedBallot) => ballot.signed.revision;
     const all = [...this.all.filter((other) => revisionOf(other) !== revisionOf(one)), one];
     deviceStorage.setItem(`${this.name}/highest`, `${Math.max(this.highest, revisionOf(one))}`);
     deviceStorage.setItem(this.name, JSON.stringify(all.sort((first, next) => revisionOf(first) - revisionOf(next))));

@@ -1,7 +1,7 @@
 // Tests the computation of Web Vitals and the reports of telemetry.
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { toScriptError } from "../../src/measure/script-error";
-import { Visit } from "../../src/measure/visit";
+import { VisitMeasurements } from "../../src/measure/visit";
 import { InteractionDelays, LayoutShifts } from "../../src/measure/web-vitals";
 
 class FakeElement extends EventTarget {
@@ -118,7 +118,7 @@ describe("an error", () => {
 
 describe("a visit", () => {
   const begun = (...pages: [page: string, at: number][]) => {
-    const visit = new Visit(true);
+    const visit = new VisitMeasurements(true);
     for (const [page, at] of pages) {
       visit.take({ type: "page", page, at });
     }
@@ -161,7 +161,7 @@ describe("a visit", () => {
   });
 
   it("leaves out what the browser cannot measure", () => {
-    const visit = new Visit(false);
+    const visit = new VisitMeasurements(false);
     visit.take({ type: "page", page: "/", at: 1 });
     visit.paint(900);
 

@@ -104,8 +104,7 @@ async function passkeyOptions(): Promise<PasskeyRequest> {
 }
 
 async function signInWith(credential: Schemas["AuthenticationResponseJSON"]): Promise<void> {
-  const { data } = await api.post("/api/v1/auth/login/passkey", { body: credential });
-  startSession(data);
+  startSession((await api.post("/api/v1/auth/login/passkey", { body: credential })).data);
 }
 
 async function askForPasskey(options: PasskeyRequest | undefined): Promise<Schemas["AuthenticationResponseJSON"]> {

@@ -6,7 +6,7 @@ import type { Hash } from "../../crypto/sha256";
 import { nodeHash } from "../merkle";
 import { type Checkpoint, fromBase64, parseCheckpoint, toBase64 } from "./note";
 import { fetchLogKey } from "./public-log";
-import { continueLog, type LogFault } from "./remembered";
+import { checkAndRememberCheckpoint, type LogFault } from "./remembered";
 import { entryHash } from "./tree";
 
 export interface Inclusion {
@@ -32,11 +32,14 @@ export async function fetchInclusion(proposalId: string, hash: string): Promise<
 }
 
 /** Checks the proof, the signature, and that the log extends this browser's stored checkpoint. Null if all pass. */
-export async function faultOf({ holds, checkpoint }: Inclusion): Promise<"entries" | "signature" | LogFault | null> {
+export async function checkInclusion({
+  holds,
+  checkpoint,
+}: Inclusion): Promise<"entries" | "signature" | LogFault | null> {
   if (!holds) {
     return "entries";
   }
-  return (await fetchLogKey(checkpoint)) === null ? "signature" : continueLog(checkpoint);
+  return (await fetchLogKey(checkpoint)) === null ? "signature" : checkAndRememberCheckpoint(checkpoint);
 }
 
 /** Computes the Merkle root from a leaf and its audit path; null if the path has the wrong length. */

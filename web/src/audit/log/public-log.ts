@@ -23,7 +23,7 @@ export async function fetchLogKey(checkpoint?: Checkpoint): Promise<string | nul
 }
 
 /** Reads the log's tiles (files of 256 hashes or entries) at one checkpoint. Caches the last, as reads are in order. */
-export class Tiles {
+export class LogTiles {
   private last: { path: string; bytes: Uint8Array<ArrayBuffer> } | null = null;
 
   constructor(private readonly log: Checkpoint) {}

@@ -4,7 +4,7 @@ import type { Problem } from "../../api/problem";
 import type { Hash } from "../../crypto/sha256";
 import { deviceStorage } from "../../storage";
 import { type Checkpoint, parseCheckpoint, toBase64 } from "./note";
-import { Tiles } from "./public-log";
+import { LogTiles } from "./public-log";
 import { rootOf } from "./tree";
 
 const STORAGE_KEY = "log-checkpoint";
@@ -24,7 +24,7 @@ export function forgetCheckpoint(): void {
  * Checks that a signed checkpoint is consistent with the stored one, and stores the later of the two. On a fault,
  * returns it and keeps the stored checkpoint as evidence.
  */
-export async function continueLog(shown: Checkpoint): Promise<LogFault | null> {
+export async function checkAndRememberCheckpoint(shown: Checkpoint): Promise<LogFault | null> {
   const known = parseCheckpoint(rememberedNote() ?? shown.note);
   const fault = await compareCheckpoints(known, shown);
   if (fault === null) {
@@ -56,7 +56,7 @@ async function continues(later: Checkpoint, earlier: Checkpoint): Promise<boolea
   if (earlier.size === 0) {
     return true;
   }
-  const tiles = new Tiles(later);
+  const tiles = new LogTiles(later);
   const read = new Map<string, Promise<Hash> | null>();
   const subtree = (from: number, to: number) => {
     const range = `${from} ${to}`;

@@ -10,7 +10,7 @@ import { breachOf, type Ending, type Step } from "./order";
  * One vote in the log. `published`, `frozen` (its electorate) and `ended` are log positions. The times are epoch
  * microseconds; `heldAt` is set if the vote was held on paper and entered afterwards.
  */
-export interface Span {
+export interface VoteLogSpan {
   published: number;
   frozen: number;
   ended: number;
@@ -21,7 +21,7 @@ export interface Span {
   isCurrent: boolean;
 }
 
-export function spanOf(records: readonly LoggedRecord[], { positions }: Entries, ending: Ending): Span {
+export function spanOf(records: readonly LoggedRecord[], { positions }: Entries, ending: Ending): VoteLogSpan {
   const first = (wanted: string) => records.find(({ fields: { kind } }) => kind === wanted);
   const positionOf = (kind: string) => positions[first(kind)?.number ?? -1] ?? Infinity;
   const { startsAt, heldAt } = first("PUBLISHED")?.fields ?? {};
@@ -41,12 +41,12 @@ export function spanOf(records: readonly LoggedRecord[], { positions }: Entries,
 export function checkOrder(
   records: readonly LoggedRecord[],
   { positions }: Entries,
-  votes: ReadonlyMap<string, Span>,
+  votes: ReadonlyMap<string, VoteLogSpan>,
   findings: Findings,
 ): void {
   const steps = records.flatMap(({ number, fields }) => stepsOf(fields, positions[number] ?? 0, votes));
   const breachIn = (all: typeof steps) => breachOf(all.map(([, step]) => step));
-  const isInTurn = checkTurns(records, votes, findings);
+  const isInTurn = checkVoteSequence(records, votes, findings);
   // First replays with each vote ending immediately, which tests the rules without the log positions.
   if (!findings.require(breachIn(steps) === null, "order")) {
     return;
@@ -62,7 +62,11 @@ export function checkOrder(
   }
 }
 
-function stepsOf(fields: LoggedRecord["fields"], position: number, votes: ReadonlyMap<string, Span>): [number, Step][] {
+function stepsOf(
+  fields: LoggedRecord["fields"],
+  position: number,
+  votes: ReadonlyMap<string, VoteLogSpan>,
+): [number, Step][] {
   const [itemId, voteId] = [String(fields.itemId), String(fields.voteId)];
   if (fields.kind === "OPENED") {
     const vote = votes.get(voteId);
@@ -84,8 +88,12 @@ function stepsOf(fields: LoggedRecord["fields"], position: number, votes: Readon
 }
 
 /** Checks the times of each item's votes. Returns whether each was logged after the previous one ended. */
-function checkTurns(records: readonly LoggedRecord[], votes: ReadonlyMap<string, Span>, findings: Findings): boolean {
-  const [last, lastDecided] = [new Map<unknown, Span>(), new Map<unknown, Span>()];
+function checkVoteSequence(
+  records: readonly LoggedRecord[],
+  votes: ReadonlyMap<string, VoteLogSpan>,
+  findings: Findings,
+): boolean {
+  const [last, lastDecided] = [new Map<unknown, VoteLogSpan>(), new Map<unknown, VoteLogSpan>()];
   let isInTurn = true;
   for (const { fields } of records.filter(({ fields: { kind } }) => kind === "OPENED")) {
     const [vote, decided] = [votes.get(String(fields.voteId)), lastDecided.get(fields.itemId)];

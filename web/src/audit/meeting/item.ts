@@ -16,7 +16,7 @@ const textHashOf = async ({ title, body }: ShownVote, choices: readonly string[]
 const agreeIn = (names: (keyof Rules)[], one: Rules, other: Rules) =>
   names.every((name) => canonicalJson(one[name] ?? null) === canonicalJson(other[name] ?? null));
 
-export class Item {
+export class AgendaItemCheck {
   private firstRound: MeetingVote | null = null;
   private hasSecondRound = false;
   private readonly ofAmendments: Rules[] = [];

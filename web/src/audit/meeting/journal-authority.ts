@@ -5,7 +5,7 @@ import type { Journal, JournalLine } from "./journal";
 import type { Fields } from "./logged";
 
 /** @param notices the notice, and then its corrections */
-export function checkLines(
+export function checkJournalAuthors(
   journal: Journal,
   notices: readonly Fields[],
   officers: ReadonlySet<unknown>,

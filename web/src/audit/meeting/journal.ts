@@ -31,14 +31,14 @@ export interface JournalLine extends PlainLine {
 export type Journal = readonly JournalLine[];
 
 /** The lines that are in effect (not undone). With `isMade`, as if only the matching lines had been entered. */
-export function holding(file: Journal, isMade: (line: JournalLine) => boolean = () => true): Journal {
+export function linesInEffect(file: Journal, isMade: (line: JournalLine) => boolean = () => true): Journal {
   const undone = new Set(file.filter(isMade).map(({ undoes }) => undoes));
   return file.filter((line, index) => line.undoes === undefined && !undone.has(index + 1) && isMade(line));
 }
 
 /** The lines of the file as the API shows them. */
 export function shownLines(file: Journal) {
-  const holds = new Set(holding(file));
+  const holds = new Set(linesInEffect(file));
   const absent = { undoes: null, postponed: false, carriedFrom: null };
   return file.map((line, index) => ({ ...absent, ...line, number: index + 1, undone: !holds.has(line) }));
 }
@@ -53,7 +53,7 @@ export const inOrder = (journal: readonly PlainLine[], until: number): (PlainLin
     .sort((one, other) => one.time - other.time);
 
 /** Returns the members who were present at any instant of a period, and the proxies (giver to holder) at its end. */
-export function replay(
+export function replayJournal(
   journal: readonly PlainLine[],
   from: number,
   to = from,
@@ -91,9 +91,9 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     findings.require(size >= 0 && size <= journal.length && isAll, "attendance");
     return journal.slice(0, size);
   };
-  const { proxies } = replay(holding(journalAtRecord("ELECTORATE", start)), start);
+  const { proxies } = replayJournal(linesInEffect(journalAtRecord("ELECTORATE", start)), start);
   const atEnd = journalAtRecord("ATTENDED", end);
-  const { there } = replay(holding(atEnd), start, end);
+  const { there } = replayJournal(linesInEffect(atEnd), start, end);
   checkProxies(vote, proxies, isPostal, findings);
   findings.require(
     namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...senders].filter((id) => own.has(id)))),
@@ -101,8 +101,8 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   );
   // Everyone who may have been present. A member can vote and later have their arrival undone or their departure dated
   // back, so those corrections are ignored here.
-  const plausible = replay(
-    holding(atEnd, ({ kind, at, heldAt, undoes }) =>
+  const plausible = replayJournal(
+    linesInEffect(atEnd, ({ kind, at, heldAt, undoes }) =>
       undoes === undefined ? kind === "IN" || !heldAt : kind !== "IN" || microsOf(at) < start - CLOCK_ERROR,
     ),
     start - CLOCK_ERROR,
@@ -113,10 +113,10 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
   }
   // Marks the vote as corrected if later lines change its attendance or proxies. A later postponement does not count.
-  const last = holding(journal, ({ postponed, at }) => !postponed || microsOf(at) <= end);
+  const last = linesInEffect(journal, ({ postponed, at }) => !postponed || microsOf(at) <= end);
   if (
-    !namesExactly([...there], replay(last, start, end).there) ||
-    !namesExactly([...proxies], [...replay(last, start).proxies].map(String))
+    !namesExactly([...there], replayJournal(last, start, end).there) ||
+    !namesExactly([...proxies], [...replayJournal(last, start).proxies].map(String))
   ) {
     vote.notes.add("corrected");
   }
@@ -130,11 +130,8 @@ function checkProxies(
 ): void {
   const { depth, mostOwners } = shown.rules.delegation ?? {};
   const unused = new Map(proxies);
-  for (const {
-    via: [giver = ""],
-    target,
-    amount,
-  } of flows) {
+  for (const { via, target, amount } of flows) {
+    const [giver = ""] = via;
     const isGiven = unused.get(giver) === target && unused.delete(giver) && amount === own.get(giver);
     findings.require(isGiven || (isPostal && !mostOwners && !proxies.has(giver)), "proxies", giver);
   }

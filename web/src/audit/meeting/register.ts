@@ -1,5 +1,5 @@
 // Adds a note to each vote whose register (its voters and their weights) differs from the meeting's earlier votes.
-import { weigh } from "../statement/officer-shares";
+import { shareOfMembers } from "../statement/officer-shares";
 import type { MeetingVote } from "../verify/meeting/attendance";
 
 export function markOtherRegisters(votes: readonly MeetingVote[]): void {
@@ -18,13 +18,10 @@ export function markOtherRegisters(votes: readonly MeetingVote[]): void {
       vote.notes.add("register");
     }
   }
-  markExcludedWeights(votes.filter((vote) => !countsHeads(vote)));
+  const weighted = votes.filter((vote) => !countsHeads(vote));
+  markExcludedWeights(weighted);
   markChangedVoters(votes, false, unchanged);
-  markChangedVoters(
-    votes.filter((vote) => !countsHeads(vote)),
-    true,
-    unchanged,
-  );
+  markChangedVoters(weighted, true, unchanged);
 }
 
 /** Marks a vote if it and an earlier one disagree on the weight of the members whom either has excluded. */
@@ -47,7 +44,9 @@ function contradict(before: MeetingVote, later: MeetingVote): boolean {
 /** The weight that `one` gives to the members excluded from the other vote, minus their logged weight there. */
 function surplus(one: MeetingVote, { records, excluded }: MeetingVote): bigint {
   const { excludedWeight } = records.first("ELECTORATE");
-  return excludedWeight === undefined ? 0n : weigh(one, new Set(excluded)).weight - BigInt(String(excludedWeight));
+  return excludedWeight === undefined
+    ? 0n
+    : shareOfMembers(one, new Set(excluded)).weight - BigInt(String(excludedWeight));
 }
 
 /**

@@ -8,7 +8,7 @@ import { CLOCK_ERROR, periodOf } from "./journal";
 import type { Fields } from "./logged";
 import { isCorrection } from "./notices";
 
-export interface Terms {
+export interface MeetingTerms {
   notice: Fields;
   /** The chair in office, and then all later ones. */
   chairs: readonly unknown[];
@@ -19,7 +19,7 @@ export interface Terms {
  * The terms at record `from`. Later officers count too, because the log does not order changes of officers against the
  * actions within a vote.
  */
-export function termsOf(records: readonly Fields[], from = 0): Terms {
+export function termsOf(records: readonly Fields[], from = 0): MeetingTerms {
   const inForce = records.map(({ kind }) => kind).lastIndexOf("OFFICERS", from);
   const named = records.filter(({ kind }, i) => kind === "OFFICERS" && i >= inForce);
   const [first = {}] = records;
@@ -37,21 +37,21 @@ export function termsOf(records: readonly Fields[], from = 0): Terms {
 export function checkTerms(
   vote: MeetingVote,
   isFirst: boolean,
-  { notice, chairs, officers }: Terms,
+  { notice, chairs, officers }: MeetingTerms,
   findings: Findings,
 ): void {
   const { result, rules } = vote.shown;
   const { depth, mostOwners = null } = rules.delegation ?? {};
-  if (periodOf(vote)[0] < microsOf(String(notice.startsAt))) {
+  const [start, end] = periodOf(vote);
+  if (start < microsOf(String(notice.startsAt))) {
     vote.notes.add("early");
   }
-  const [start, end] = periodOf(vote);
   const due = notice.form === "POSTAL" ? microsOf(String(notice.endsAt)) : start + DEFAULT_VOTE_DURATION_MICROS;
   if (!vote.notes.has("afterwards") && end > due) {
     vote.notes.add("extended");
   }
   if (notice.form !== "POSTAL") {
-    remarkTimes(vote, microsOf(String(notice.endsAt)));
+    addTimeNotes(vote, microsOf(String(notice.endsAt)));
   }
   const moves = vote.records.of("END_MOVED").map(({ fields }) => fields);
   const ends = [result.scheduledEndsAt, ...moves.map(({ endsAt }) => String(endsAt))].map(microsOf);
@@ -64,7 +64,7 @@ export function checkTerms(
     microsOf(result.endsAt) >= microsOf(String(notice.endsAt));
   findings.require(
     result.spaceId === notice.spaceId &&
-      periodOf(vote)[0] + CLOCK_ERROR > microsOf(String(notice.at)) &&
+      start + CLOCK_ERROR > microsOf(String(notice.at)) &&
       !!rules.paper === (notice.paper === "true") &&
       (depth === "0" ? "0" : mostOwners) === notice.proxyLimit &&
       (notice.form !== "POSTAL" || !isFirst || hasRunFully),
@@ -83,7 +83,7 @@ export function checkTerms(
 /** How long a vote in a live meeting lasts if the chair does not close it. */
 const DEFAULT_VOTE_DURATION_MICROS = 7200e6;
 
-function remarkTimes(vote: MeetingVote, noticedEnd: number): void {
+function addTimeNotes(vote: MeetingVote, noticedEnd: number): void {
   const [start, end] = periodOf(vote);
   if (start > noticedEnd) {
     vote.notes.add("late");

@@ -6,16 +6,16 @@ import { checkEntries, type Entries } from "../verify/entries";
 import { Archive } from "../verify/files/archive";
 import { pageOfMeeting } from "../verify/files/archive-page";
 import { Findings } from "../verify/findings";
-import { readForm } from "../verify/forms";
+import { parseWithSchema } from "../verify/forms";
 import { searchLog } from "../verify/log-search";
 import type { MeetingVote } from "../verify/meeting/attendance";
 import { checkSigned, readVote, type Signed, type Verification, verifyArchive } from "../verify/verify-vote";
 import { type CanceledVote, checkCanceled } from "./canceled";
-import { checkOrder, type Span, spanOf } from "./check-order";
+import { checkOrder, spanOf, type VoteLogSpan } from "./check-order";
 import { deskShares } from "./desk-shares";
-import { Item } from "./item";
+import { AgendaItemCheck } from "./item";
 import { checkAgainstJournal } from "./journal";
-import { checkLines } from "./journal-authority";
+import { checkJournalAuthors } from "./journal-authority";
 import { checkLogged, type Fields } from "./logged";
 import { type Correction, checkCorrection, isCorrection } from "./notices";
 import { markOtherRegisters } from "./register";
@@ -33,7 +33,7 @@ export interface VerifiedMeeting extends Signed {
   /** `number` is null if the item is not in the notice. `statement` is null if any check has failed. */
   votes: (MeetingVote & { number: number | null; statement: Statement | null })[];
   /** When each vote opened and ended in the log, by its id. */
-  spans: Map<string, Span>;
+  spans: Map<string, VoteLogSpan>;
   /** Whether the officers were changed after they were first named. */
   hasOtherOfficers: boolean;
   canceled: CanceledVote[];
@@ -90,7 +90,7 @@ export async function withMeetingLog(
 }
 
 async function checkMeeting(archive: Archive, findings: Findings, run: RunOptions): Promise<VerifiedMeeting | null> {
-  const { format, meetingId: id } = readForm("meeting", await archive.text("meeting.json"), findings);
+  const { format, meetingId: id } = parseWithSchema("meeting", await archive.text("meeting.json"), findings);
   if (format !== 4) {
     return null;
   }
@@ -147,9 +147,9 @@ async function replayRecords(
   const terms = termsOf(records);
   let items = agendaOf(terms.notice, findings);
   let notice = terms.notice;
-  const journal = (await archive.allLines("journal.jsonl")).map((line) => readForm("journal", line, findings));
+  const journal = (await archive.allLines("journal.jsonl")).map((line) => parseWithSchema("journal", line, findings));
   const notices = records.filter(({ kind }) => kind === "NOTICE");
-  checkLines(journal, notices, terms.officers, findings);
+  checkJournalAuthors(journal, notices, terms.officers, findings);
   const steps = records.filter(
     (record) => record.kind === "AMENDED" || record.kind === "OPENED" || isCorrection(record),
   );
@@ -161,7 +161,7 @@ async function replayRecords(
       items = step.form === "POSTAL" ? items : agendaOf(step, findings);
       continue;
     }
-    const item = items.get(step.itemId) ?? new Item(null, findings);
+    const item = items.get(step.itemId) ?? new AgendaItemCheck(null, findings);
     items.set(step.itemId, item);
     const inForce = termsOf(records, records.indexOf(step));
     if (step.kind === "AMENDED") {
@@ -188,9 +188,9 @@ async function replayRecords(
   }
 }
 
-function agendaOf(notice: Fields, findings: Findings): Map<unknown, Item> {
+function agendaOf(notice: Fields, findings: Findings): Map<unknown, AgendaItemCheck> {
   const agenda = notice.items as Fields[];
-  const items = new Map(agenda.map((item, i) => [item.itemId, new Item(item, findings, i + 1)]));
+  const items = new Map(agenda.map((item, i) => [item.itemId, new AgendaItemCheck(item, findings, i + 1)]));
   findings.require(items.size === agenda.length, "notice");
   return items;
 }

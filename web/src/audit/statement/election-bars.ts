@@ -3,7 +3,7 @@ import type { Schemas } from "../../api/types";
 import type { ResultDocument, Rules } from "../../count/model";
 
 /** Returns other results unchanged. The added thresholds have no measured value. */
-export function withElectionBars(result: ResultDocument, { approval, minimumApproval }: Rules): ResultDocument {
+export function withElectionThresholds(result: ResultDocument, { approval, minimumApproval }: Rules): ResultDocument {
   const { election, cast, eligible } = result;
   if (!election) {
     return result;

@@ -2,7 +2,7 @@
 import type { Schemas } from "../../api/types";
 import { noneOption, type ResultDocument, type Rules } from "../../count/model";
 
-type Bar = Schemas["ResultBar"];
+type ResultThreshold = Schemas["ResultBar"];
 
 /** A part of the electorate: its weight, and how many voters own that. */
 export interface Share {
@@ -18,10 +18,12 @@ export interface Margin {
   members: bigint | null;
 }
 
-export const countsHeads = ({ base }: Bar): boolean => ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(base);
+export const countsHeads = ({ base }: ResultThreshold): boolean =>
+  ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(base);
 
 /** Whether the rules really set this threshold. False for "at least 0", which every vote reaches. */
-export const isAsked = (bar: Bar | undefined): bar is Bar => !!bar && (bar.comparison !== "GE" || bar.right !== "0");
+export const isAsked = (bar: ResultThreshold | undefined): bar is ResultThreshold =>
+  !!bar && (bar.comparison !== "GE" || bar.right !== "0");
 
 /** Null for systems in which a ballot does not simply add its weight to totals. */
 export function marginOf(result: ResultDocument, rules: Rules): Margin | null {
@@ -102,7 +104,7 @@ function optionMargins(result: ResultDocument, none: number | null): bigint[] {
 }
 
 /** The weight needed to flip a threshold. Each unit of weight changes the lead by at most the denominator. */
-function distance(bar: Bar, measured = BigInt(bar.measured)): bigint {
+function distance(bar: ResultThreshold, measured = BigInt(bar.measured)): bigint {
   const denominator = BigInt(bar.denominator);
   const lead = measured * denominator - BigInt(bar.right);
   return roundedUp(lead >= 0n && bar.comparison === "GE" ? lead + 1n : lead, denominator);

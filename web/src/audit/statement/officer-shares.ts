@@ -5,13 +5,13 @@ import type { Share } from "./margin";
 import { type DeskMembers, haveAllVoted, type Statement, statementOf } from "./statement";
 
 /** These people, plus the members who gave them a proxy and have no ballot of their own. */
-export function withGivers({ flows, voters }: MeetingVote, people: Iterable<string>): Set<string> {
+export function withProxyGivers({ flows, voters }: MeetingVote, people: Iterable<string>): Set<string> {
   const [holders, voted] = [new Set(people), new Set(voters)];
   const givers = flows.filter(({ target }) => holders.has(target)).map(({ via: [giver = ""] }) => giver);
   return new Set([...holders, ...givers.filter((giver) => !voted.has(giver))]);
 }
 
-export function weigh({ own }: MeetingVote, members: Iterable<string>): Share {
+export function shareOfMembers({ own }: MeetingVote, members: Iterable<string>): Share {
   const weights = [...members].map((id) => own.get(id) ?? 0n).filter((weight) => weight > 0n);
   return { weight: weights.reduce((all, one) => all + one, 0n), members: weights.length };
 }
@@ -28,15 +28,17 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const { removedRows, waivedBy } = records.first("ATTENDED");
   const { excludedWeight } = records.first("ELECTORATE");
   const paperVoters = textsOf(records.first("PAPER").voters);
-  const paper = withGivers(vote, paperVoters);
-  const removed = withGivers(vote, without(textsOf(removedRows), voters));
-  const tellers = { weight: onPaper.weight, ballots: Number(onPaper.ballots), members: weigh(vote, paper).members };
-  const others = weigh(
-    vote,
-    without(new Set([...removed, ...(desk?.all ?? []), ...(desk?.ofExcludedHolders ?? [])]), paper),
-  );
-  const ownEntries = weigh(vote, desk?.ofOwnEntries ?? []);
-  const givers = weigh(vote, desk?.ofExcludedHolders ?? []);
+  const paper = withProxyGivers(vote, paperVoters);
+  const removed = withProxyGivers(vote, without(textsOf(removedRows), voters));
+  const tellers = {
+    weight: onPaper.weight,
+    ballots: Number(onPaper.ballots),
+    members: shareOfMembers(vote, paper).members,
+  };
+  const byOfficers = new Set([...removed, ...(desk?.all ?? []), ...(desk?.ofExcludedHolders ?? [])]);
+  const others = shareOfMembers(vote, without(byOfficers, paper));
+  const ownEntries = shareOfMembers(vote, desk?.ofOwnEntries ?? []);
+  const givers = shareOfMembers(vote, desk?.ofExcludedHolders ?? []);
   const heads = BigInt(excluded.length) * 10n ** BigInt(records.scale.weightDecimals);
   const weightOfExcluded =
     rules.oneMemberOneVote || excluded.length === 0 ? heads : BigInt(String(excludedWeight ?? 0));
@@ -59,11 +61,11 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
     platform: {
       weight: statement.cast.weight - tellers.weight + ownEntries.weight,
       ballots: statement.cast.ballots - tellers.ballots,
-      members: weigh(vote, withGivers(vote, without(voters, paperVoters))).members + ownEntries.members,
+      members: shareOfMembers(vote, withProxyGivers(vote, without(voters, paperVoters))).members + ownEntries.members,
     },
     officers: {
       tellers,
-      removed: weigh(vote, removed),
+      removed: shareOfMembers(vote, removed),
       desk: desk?.shares ?? null,
       ownEntries,
       waivedBy: textsOf(waivedBy),

@@ -2,7 +2,7 @@
 // officers. Mirrors `Statement` in the `tally` library.
 import type { ResultDocument, Rules } from "../../count/model";
 import type { WeightScale } from "../../i18n/weights";
-import { withElectionBars } from "./election-bars";
+import { withElectionThresholds } from "./election-bars";
 import { countsHeads, type Margin, marginOf, type Share, withEncrypted } from "./margin";
 
 /** Facts that the rules allow, and that a reader must not miss. Each has a text `remark.<name>`. */
@@ -95,7 +95,7 @@ export function statementOf(
   scale: WeightScale,
   onPaper = 0,
 ): Statement {
-  const result = withElectionBars(certified, rules);
+  const result = withElectionThresholds(certified, rules);
   const ballots = Number(result.cast.ballots);
   const members = ballots + Number(result.eligible.represented ?? 0);
   const cast = { weight: BigInt(result.cast.weight), members, ballots };

@@ -9,11 +9,11 @@ import { hasValidHash } from "../receipt";
 import { delegatedAfter, type Electorate } from "./electorate";
 import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
-import { readForm } from "./forms";
-import type { Sheet } from "./meeting/sheet";
+import { parseWithSchema } from "./forms";
+import type { TellerSheet } from "./meeting/sheet";
 import { microsOf, type Records, type ShownVote } from "./records";
 import { checkReplaced, checkRevisions } from "./revisions";
-import { Holders } from "./token/holders";
+import { ProxyHolderBallots } from "./token/holders";
 import { isValidChoice } from "./valid-choice";
 
 interface StoredBallot {
@@ -30,7 +30,7 @@ interface Context {
   numbers: ReadonlyMap<string, number>;
   records: Records;
   electorate: Electorate;
-  sheet: Sheet;
+  sheet: TellerSheet;
 }
 
 /** A secret ballot that counts. */
@@ -47,7 +47,7 @@ export interface Ballots {
   secret: SecretBallot[];
   represented: bigint;
   proxyBallots: number;
-  castBy: Holders["castBy"];
+  castBy: ProxyHolderBallots["castBy"];
 }
 
 /** Checks and groups the ballots. Reads them twice, because a ballot's weight depends on who else has voted. */
@@ -57,7 +57,7 @@ export async function checkBallots(
   findings: Findings,
   onProgress: (part: number) => void,
 ): Promise<Ballots> {
-  const { vote, electorate, sheet } = context;
+  const { vote, records, electorate, sheet } = context;
   const counted: Ballots["counted"] = new Map();
   for await (const line of archive.lines("ballots.jsonl")) {
     const { voterId, receipt }: StoredBallot = JSON.parse(line);
@@ -65,20 +65,20 @@ export async function checkBallots(
     counted.set(voterId, { revision: receipt?.revision ?? 0, ballotHash: receipt?.ballotHash ?? "" });
   }
   const { takenBack, represented, proxyBallots } = delegatedAfter(electorate, counted);
-  const { records } = context;
+
   const labelled = {
     rules: vote.rules,
     isOfMeeting: "meetingId" in records.first("PUBLISHED"),
     labels: records.labels.values(),
   };
-  const holders = new Holders(labelled, electorate, findings);
+  const holders = new ProxyHolderBallots(labelled, electorate, findings);
   const rulesHash = await sha256Hex(canonicalJson(vote.rules));
   const groups = new Map<string, BallotGroup>();
   const secret: SecretBallot[] = [];
   let done = 0;
   for await (const line of archive.lines("ballots.jsonl")) {
     onProgress(done++ / counted.size);
-    const ballot: StoredBallot = readForm("ballot", line, findings);
+    const ballot: StoredBallot = parseWithSchema("ballot", line, findings);
     const { voterId, receipt } = ballot;
     const frozenWeight = electorate.weights.get(voterId);
     if (!receipt || frozenWeight === undefined) {
@@ -95,12 +95,8 @@ export async function checkBallots(
       voterId,
     );
     holders.add(receipt);
-    sheet.add(
-      receipt,
-      !receipt.castBy && holders.isFirst(receipt),
-      context.numbers.get(receipt.ballotHash) ?? -1,
-      weight,
-    );
+    const entryNumber = context.numbers.get(receipt.ballotHash) ?? -1;
+    sheet.add(receipt, !receipt.castBy && holders.isFirst(receipt), entryNumber, weight);
     const isAllowed = receipt.rulesHash === rulesHash && keepsToRules(receipt, vote, sheet, holders.isFirst(receipt));
     if (!findings.require(isAllowed, "invalid", voterId) || weight === 0n || sheet.isInUrn(voterId)) {
       continue;
@@ -112,9 +108,9 @@ export async function checkBallots(
       groups.set(name, { choice: receipt.choice, weight, ballots: (groups.get(name)?.ballots ?? 0n) + 1n });
     }
   }
-  checkRevisions(counted, context.numbers, context.records, findings);
+  checkRevisions(counted, context.numbers, records, findings);
   if (vote.rules.secret) {
-    await checkReplaced(archive, counted, context.numbers, context.records, findings);
+    await checkReplaced(archive, counted, context.numbers, records, findings);
   }
   const { castBy } = holders;
   // A ballot cast by a proxy holder counts with its weight, and its giver counts as represented.
@@ -137,7 +133,7 @@ async function matches(ballot: StoredBallot, receipt: Schemas["Receipt"], propos
 function keepsToRules(
   { voterId, castAt, revision, choice }: Schemas["Receipt"],
   { rules, result, choices }: ShownVote,
-  sheet: Sheet,
+  sheet: TellerSheet,
   isFirst: boolean,
 ): boolean {
   const at = microsOf(castAt);

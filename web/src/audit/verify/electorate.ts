@@ -5,7 +5,7 @@ import type { Hash } from "../../crypto/sha256";
 import { leafHash, merkleRoot } from "../merkle";
 import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
-import { readForm } from "./forms";
+import { parseWithSchema } from "./forms";
 import type { Records, ShownVote } from "./records";
 
 /** Weight that is delegated to `target`. */
@@ -42,7 +42,7 @@ export async function checkElectorate(
   const withoutVote: string[] = [];
   let total = 0n;
   for await (const line of archive.lines("electorate.jsonl")) {
-    const { voterId, address, ownWeight, receivedWeight, sourcesRoot } = readForm("leaf", line, findings);
+    const { voterId, address, ownWeight, receivedWeight, sourcesRoot } = parseWithSchema("leaf", line, findings);
     const [own, received] = [BigInt(ownWeight), BigInt(receivedWeight)];
     findings.require(isNew(voterId, weights) && own >= 0n && received >= 0n, "electorate", voterId);
     findings.require(!rules.oneMemberOneVote || own === 0n || own === oneVote, "electorate", voterId);
@@ -61,7 +61,7 @@ export async function checkElectorate(
 
   const flows: Flow[] = [];
   for await (const line of archive.lines("flows.jsonl")) {
-    const { ownerId, amount, path } = readForm("flow", line, findings);
+    const { ownerId, amount, path } = parseWithSchema("flow", line, findings);
     const via: string[] = [ownerId, ...path.map(({ delegateId }: { delegateId: string }) => delegateId)];
     const target = via.pop() ?? "";
     findings.require(delegates.has(target) && via.length > 0 && BigInt(amount) >= 0n, "electorate", target);
@@ -69,17 +69,17 @@ export async function checkElectorate(
     flows.push({ via, target, amount: BigInt(amount) });
   }
   findings.require(flows.length === 0 || rules.delegation?.depth !== "0", "electorate");
-  const arrived = sums(flows, ({ target }) => target);
+  const arrived = sumFlowsBy(flows, ({ target }) => target);
   for (const [id, { received, sourcesRoot, sources }] of delegates) {
     findings.require(arrived.get(id) === received && (await merkleRoot(sources)) === sourcesRoot, "electorate", id);
   }
-  for (const [id, given] of sums(flows, ({ via }) => via[0] ?? "")) {
+  for (const [id, given] of sumFlowsBy(flows, ({ via }) => via[0] ?? "")) {
     findings.require(given <= (weights.get(id) ?? 0n) - (arrived.get(id) ?? 0n), "electorate", id);
   }
 
   findings.require(rules.inviteesEligible === true || inviteesOf(records) === 0, "electorate");
   const proxies = proxiesOf(withoutVote, records, findings);
-  const admitted = admit(weights, flows, records, findings);
+  const admitted = admitInvitees(weights, flows, records, findings);
   return { weights, flows, total, size: leaves.length - proxies.size, proxies, admitted };
 }
 
@@ -96,7 +96,7 @@ const isNew = (id: string, known: ReadonlyMap<string, bigint>) => id === id.toLo
 const inviteesOf = (records: Records) => Number(records.of("ELECTORATE")[0]?.fields.invitees ?? 0);
 
 /** Passes the weights of invitees, whose leaves are the last ones, to the accounts that have accepted. */
-function admit(
+function admitInvitees(
   weights: Map<string, bigint>,
   flows: readonly Flow[],
   records: Records,
@@ -110,13 +110,8 @@ function admit(
   for (const { fields } of records.of("INVITEE_ADMITTED")) {
     const [inviteeId, voterId] = [String(fields.inviteeId), String(fields.voterId)];
     const weight = weights.get(inviteeId) ?? 0n;
-    if (
-      findings.require(
-        open.delete(inviteeId) && !inFlows.has(inviteeId) && isNew(voterId, weights),
-        "electorate",
-        voterId,
-      )
-    ) {
+    const mayJoin = open.delete(inviteeId) && !inFlows.has(inviteeId) && isNew(voterId, weights);
+    if (findings.require(mayJoin, "electorate", voterId)) {
       weights.set(voterId, weight).delete(inviteeId);
       admitted.count++;
       admitted.weight += weight;
@@ -137,13 +132,13 @@ export function delegatedAfter(
   const isTakenBack = ({ via }: Flow) => via.some((id) => voters.has(id));
   const used = flows.filter((flow) => voters.has(flow.target) && !isTakenBack(flow));
   return {
-    takenBack: sums(flows.filter(isTakenBack), ({ target }) => target),
+    takenBack: sumFlowsBy(flows.filter(isTakenBack), ({ target }) => target),
     represented: BigInt(new Set(used.map(({ via }) => via[0])).size),
     proxyBallots: new Set(used.map(({ target }) => target).filter((id) => proxies.has(id))).size,
   };
 }
 
-export function sums(flows: readonly Flow[], idOf: (flow: Flow) => string): Map<string, bigint> {
+export function sumFlowsBy(flows: readonly Flow[], idOf: (flow: Flow) => string): Map<string, bigint> {
   const all = new Map<string, bigint>();
   for (const flow of flows) {
     all.set(idOf(flow), (all.get(idOf(flow)) ?? 0n) + flow.amount);

@@ -1,5 +1,5 @@
 /** The kinds of discrepancy in a vote or a receipt. Each has a text `wrong.<kind>`. */
-export type Kind =
+export type FindingKind =
   | "unreadable"
   | "unknown"
   | "signature"
@@ -40,7 +40,7 @@ export type Limit = "replaced" | "invitees" | "decrypted" | "text" | "token" | "
 /** Collects the discrepancies that the checks find. */
 export class Findings {
   /** For each kind, the ids of the voters concerned. */
-  readonly wrong = new Map<Kind, Set<string>>();
+  readonly wrong = new Map<FindingKind, Set<string>>();
   readonly limits = new Set<Limit>();
 
   /** Whether a check passed only because the vote was logged in the older format 1, which proves less. */
@@ -49,7 +49,7 @@ export class Findings {
   }
 
   /** Notes a discrepancy unless `holds`, and returns `holds`. */
-  require(holds: boolean, kind: Kind, voterId?: string): boolean {
+  require(holds: boolean, kind: FindingKind, voterId?: string): boolean {
     if (!holds) {
       const voters = this.wrong.get(kind) ?? new Set();
       this.wrong.set(kind, voterId === undefined ? voters : voters.add(voterId));

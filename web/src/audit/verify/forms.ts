@@ -50,7 +50,7 @@ function hasFields(object: object, fields: [key: string, form: Form][]): boolean
 }
 
 /** Parses a file or a line, and records a finding if it does not match the named schema. */
-export function readForm(name: keyof typeof list.forms, text: string, findings: Findings): Parsed {
+export function parseWithSchema(name: keyof typeof list.forms, text: string, findings: Findings): Parsed {
   const value = parseJson(text);
   findings.require(fits(value, `$${name}`), "unknown");
   return value;

@@ -2,8 +2,8 @@
 import { Problem } from "../../api/problem";
 import { fromHex, sha256Hex, toHex } from "../../crypto/sha256";
 import { type Checkpoint, signerOf, toBase64 } from "../log/note";
-import { fetchCheckpoint, fetchKeys, Tiles } from "../log/public-log";
-import { compareCheckpoints, continueLog } from "../log/remembered";
+import { fetchCheckpoint, fetchKeys, LogTiles } from "../log/public-log";
+import { checkAndRememberCheckpoint, compareCheckpoints } from "../log/remembered";
 import { entryOf, rootOf } from "../log/tree";
 import { leafHash } from "../merkle";
 import type { Entries } from "./entries";
@@ -27,7 +27,7 @@ export async function searchLog(
 ): Promise<boolean> {
   const live = await fetchCheckpoint();
   const published = await fetchKeys();
-  const fault = (await signerOf(live, published)) === null ? "signature" : await continueLog(live);
+  const fault = (await signerOf(live, published)) === null ? "signature" : await checkAndRememberCheckpoint(live);
   findings.require(fault === null, fault ?? "forked");
   const hasItsKeys = keys.every((key) => published.map(withoutName).includes(withoutName(key)));
   const isOfLog = hasItsKeys && (await compareCheckpoints(checkpoint, live)) === null;
@@ -56,7 +56,7 @@ async function search(
   onProgress: (part: number) => void,
 ): Promise<void> {
   const { size, root } = checkpoint;
-  const tiles = new Tiles(checkpoint);
+  const tiles = new LogTiles(checkpoint);
   const formatChangeEntry = toHex(await entryOf(NO_PROPOSAL, fromHex(await sha256Hex("rechain-dao log format 2"))));
   const leaf = async (position: number) => {
     const entry = await tiles.entry(position);

@@ -4,7 +4,7 @@ import { canonicalJson } from "../../crypto/canonical-json";
 import { sha256Hex } from "../../crypto/sha256";
 import type { WeightScale } from "../../i18n/weights";
 import type { Archive } from "./files/archive";
-import type { Findings, Kind } from "./findings";
+import type { FindingKind, Findings } from "./findings";
 import { readRecord } from "./forms";
 
 /** A vote as the page shows it. */
@@ -36,7 +36,7 @@ export const microsOf = (time: string) =>
 export const textsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
 
 /** The log record just before a ballot, which names its voter. */
-interface Label {
+export interface Label {
   /** The proxy holder who has cast the ballot. */
   castBy?: unknown;
   voterId: string;
@@ -151,7 +151,7 @@ function kindsOf(vote: ShownVote): unknown[] {
 
 /** Compares the shown vote with its records. A vote that started before the log existed lacks the early ones. */
 async function compare(records: Records, vote: ShownVote, hasEntries: boolean, findings: Findings): Promise<void> {
-  const expectOne = (name: string, shown: Record<string, unknown>, kind: Kind) => {
+  const expectOne = (name: string, shown: Record<string, unknown>, kind: FindingKind) => {
     const [record, another] = records.of(name);
     const isSame = ([field, value]: [string, unknown]) => canonicalJson(record?.fields[field]) === canonicalJson(value);
     findings.require(record !== undefined && another === undefined && Object.entries(shown).every(isSame), kind);

@@ -4,7 +4,7 @@ import type { Schemas } from "../../api/types";
 import { hasValidHash } from "../receipt";
 import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
-import { readForm } from "./forms";
+import { parseWithSchema } from "./forms";
 import type { Records } from "./records";
 
 type Counted = ReadonlyMap<string, { revision: number; ballotHash: string }>;
@@ -58,7 +58,7 @@ export async function checkReplaced(
 ): Promise<void> {
   const opened = new Set([...counted.values()].map(({ ballotHash }) => numbers.get(ballotHash)));
   for await (const line of archive.has("replaced.jsonl") ? archive.lines("replaced.jsonl") : []) {
-    const receipt: Schemas["Receipt"] = readForm("receipt", line, findings);
+    const receipt: Schemas["Receipt"] = parseWithSchema("receipt", line, findings);
     const number = numbers.get(receipt.ballotHash) ?? -1;
     const label = labels.get(number);
     if (label?.voterId === receipt.voterId && label.revision === receipt.revision && (await hasValidHash(receipt))) {

@@ -1,6 +1,6 @@
 // Verifies a voter's receipt: against the archive of a decided vote, or against the log while the vote runs.
 import { canonicalJson } from "../../crypto/canonical-json";
-import { faultOf, fetchInclusion } from "../log/inclusion";
+import { checkInclusion, fetchInclusion } from "../log/inclusion";
 import { isReceiptSigned } from "../log/note";
 import { fetchKeys } from "../log/public-log";
 import { hasValidHash, type KeptReceipt, labelHash } from "../receipt";
@@ -45,7 +45,7 @@ export async function placeInLog(
   }
   const label = await fetchInclusion(receipt.proposalId, await labelHash(receipt));
   for (const found of [ballot, label]) {
-    const fault = found && (await faultOf(found));
+    const fault = found && (await checkInclusion(found));
     findings.require(fault === null, fault ?? "forked");
   }
   return label?.position === ballot.position - 1 ? "logged" : "unlabelled";

@@ -14,10 +14,10 @@ import { checkEntries, type Entries } from "./entries";
 import { Archive, type ArchiveSource, parseJson } from "./files/archive";
 import { isPageOf } from "./files/archive-page";
 import { Findings } from "./findings";
-import { readForm } from "./forms";
+import { parseWithSchema } from "./forms";
 import { searchLog } from "./log-search";
 import { checkAttendance, type MeetingVote } from "./meeting/attendance";
-import { Sheet } from "./meeting/sheet";
+import { TellerSheet } from "./meeting/sheet";
 import { checkRecords, type Records, type ShownVote } from "./records";
 import type { Signing } from "./token/token-signatures";
 import { checkWithdrawals } from "./withdrawals";
@@ -162,8 +162,8 @@ async function check(
   isQuick: boolean,
 ): Promise<Omit<VerifiedVote, "statement">> {
   const { result, rules } = vote;
-  readForm("vote", await archive.text("vote.json"), findings);
-  readForm("rules", JSON.stringify(rules), findings);
+  parseWithSchema("vote", await archive.text("vote.json"), findings);
+  parseWithSchema("rules", JSON.stringify(rules), findings);
   const { checkpoint, keys, signer } = await checkSigned(archive, findings);
   const entries = await checkEntries(archive, vote.id, checkpoint, findings);
   const records = await checkRecords(archive, vote, entries.numbers, findings);
@@ -176,16 +176,10 @@ async function check(
   const signings =
     rules.token &&
     (await (await import("./token/token")).checkToken(archive, rules.token, { vote, records, electorate }, findings));
-  const sheet = new Sheet(vote, records, entries.numbers, findings);
+  const sheet = new TellerSheet(vote, records, entries.numbers, findings);
   const context = { vote, numbers: entries.numbers, records, electorate, sheet };
-  const {
-    counted,
-    groups,
-    secret: ballots,
-    represented,
-    proxyBallots,
-    castBy,
-  } = await checkBallots(archive, context, findings, rules.secret ? () => {} : onProgress);
+  const checked = await checkBallots(archive, context, findings, rules.secret ? () => {} : onProgress);
+  const { counted, groups, secret: ballots, represented, proxyBallots, castBy } = checked;
   const secret =
     rules.secret && !isQuick
       ? await (await import("./secret")).checkSecret(archive, { vote, records, ballots }, findings, onProgress)
@@ -231,14 +225,8 @@ async function check(
     findings.limits.add("decrypted");
   }
   const frame = { ...result, proposalId: vote.id, system: rules.system ?? result.system, eligible };
-  const hash = await recount(
-    { ...vote, urn },
-    frame,
-    groups,
-    represented,
-    secret?.sums,
-    secret && !secret.sums ? secret.cast : null,
-  );
+  const sealedCast = secret && !secret.sums ? secret.cast : null;
+  const hash = await recount({ ...vote, urn }, frame, groups, represented, secret?.sums, sealedCast);
   findings.require(hash === resultHash && vote.outcome === result.outcome, "recount");
   return read;
 }

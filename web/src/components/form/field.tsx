@@ -83,22 +83,16 @@ interface Option {
   hint?: string;
 }
 
-/** Radio buttons, or checkboxes if `multiple`. */
-export function ChoiceGroup({
-  name,
-  label,
-  hint,
-  options,
-  multiple = false,
-  value = [],
-  onChoose,
-}: FieldProps & {
+interface ChoiceGroupProps extends FieldProps {
   options: readonly Option[];
   multiple?: boolean;
   value?: readonly string[];
   /** Called with the chosen value, for forms that show other fields after a choice. */
   onChoose?(value: string): void;
-}) {
+}
+
+/** Radio buttons, or checkboxes if `multiple`. */
+export function ChoiceGroup({ name, label, hint, options, multiple = false, value = [], onChoose }: ChoiceGroupProps) {
   const { id, described } = useField(name);
   return (
     <fieldset class="field choices" id={id} tabIndex={-1} aria-describedby={described}>

@@ -31,14 +31,12 @@ export function Menu({ label, button, children }: Props) {
         opener.current?.focus();
       }
     };
-    document.addEventListener("pointerdown", leave);
-    document.addEventListener("focusin", leave);
-    document.addEventListener("keydown", close);
-    return () => {
-      document.removeEventListener("pointerdown", leave);
-      document.removeEventListener("focusin", leave);
-      document.removeEventListener("keydown", close);
-    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    document.addEventListener("pointerdown", leave, { signal });
+    document.addEventListener("focusin", leave, { signal });
+    document.addEventListener("keydown", close, { signal });
+    return () => listening.abort();
   }, [isOpen]);
   const choose = (event: Event) => {
     if (event.target instanceof Element && event.target.closest("a, button")) {

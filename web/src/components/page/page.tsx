@@ -60,16 +60,14 @@ export function Page({ title, top, above, lead, actions, narrow = false, isNextS
   );
 }
 
-/** `more` is a link or a button next to the heading. */
-export function Section({
-  title,
-  more,
-  children,
-}: {
+interface SectionProps {
   title: string;
+  /** A link or a button next to the heading. */
   more?: ComponentChildren;
   children: ComponentChildren;
-}) {
+}
+
+export function Section({ title, more, children }: SectionProps) {
   return (
     <section class="section">
       <div class="section-head">

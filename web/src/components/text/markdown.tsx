@@ -92,7 +92,6 @@ function renderToken(token: MarkedToken): ComponentChildren {
     case "checkbox":
       return <input type="checkbox" checked={token.checked} disabled />;
     case "escape":
-      return token.text;
     case "html":
       return token.text;
     default:

@@ -69,13 +69,8 @@ export class Upload {
     }
     if (this.uploadUrl === null) {
       const headers = { "Upload-Complete": "?0", "Upload-Length": String(size) };
-      const answer = await this.send(
-        listener,
-        "POST",
-        this.creationUrl(),
-        headers,
-        this.file.slice(0, CHUNK_SIZE, this.file.type),
-      );
+      const chunk = this.file.slice(0, CHUNK_SIZE, this.file.type);
+      const answer = await this.send(listener, "POST", this.creationUrl(), headers, chunk);
       this.uploadUrl = new URL(answer.header("Location") ?? "", location.href).pathname;
       this.offset = offsetIn(answer) ?? CHUNK_SIZE;
     }

@@ -35,7 +35,7 @@ export function BarChart({ model, winners = [] }: { model: TallyViewModel; winne
                 )}
               </span>
               <span class="value">
-                <Value model={model} score={score} whole={whole} />
+                <BarValue model={model} score={score} whole={whole} />
               </span>
               <svg width="100%" height="14" aria-hidden="true">
                 <rect class="missing" width="100%" height="14" rx="4" />
@@ -55,15 +55,8 @@ export function BarChart({ model, winners = [] }: { model: TallyViewModel; winne
 }
 
 /** The label of a bar: average points, a share, or the score itself. */
-function Value({
-  model,
-  score: { value, choice },
-  whole,
-}: {
-  model: TallyViewModel;
-  score: OptionScore;
-  whole: Ratio;
-}) {
+function BarValue({ model, score, whole }: { model: TallyViewModel; score: OptionScore; whole: Ratio }) {
+  const { value, choice } = score;
   switch (model.system) {
     case "score":
       return <strong>{formatScore(model.cast === 0n ? Ratio.ZERO : value.dividedBy(Ratio.of(model.cast)), {})}</strong>;

@@ -19,7 +19,7 @@ export function ForAgainstChart({ model }: { model: TallyViewModel }) {
   const marks = model.thresholds.filter((one) => one.boundary.numerator > 0n && isFromZero(one, isObjection));
   const whole = Ratio.of([model.cast, 1n, ...marks.map(({ needed }) => needed)].reduce((a, b) => (a > b ? a : b)));
   // The side that the mark applies to comes first.
-  const parts = isObjection ? order(model, [2, 4, 1, 3]) : order(model, [1, 2, 4, 3]);
+  const parts = scoresInOrder(model, isObjection ? [2, 4, 1, 3] : [1, 2, 4, 3]);
   const quorum = model.thresholds.find(({ name, needed }) => name === "quorum" && needed > 0n && !isObjection);
   const top = marks.length > 0 ? 22 * textScale() : 0;
   let end = 0;
@@ -70,7 +70,7 @@ export function ForAgainstChart({ model }: { model: TallyViewModel }) {
   );
 }
 
-function order({ scores }: TallyViewModel, choices: readonly number[]) {
+function scoresInOrder({ scores }: TallyViewModel, choices: readonly number[]) {
   return choices.flatMap((choice) => scores.find((score) => score.choice === choice) ?? []);
 }
 

@@ -100,7 +100,8 @@ interface DuelProps {
   rules: Rules;
 }
 
-function Duel({ pairs, labels, chosen, choose, result, rules, scale }: DuelProps) {
+function Duel({ choose, ...duel }: DuelProps) {
+  const { pairs, labels, chosen, result, scale } = duel;
   const [one, other] = chosen;
   const [won, lost] = [preference(pairs, one, other), preference(pairs, other, one)];
   const [more, fewer] = won >= lost ? [won, lost] : [lost, won];
@@ -138,9 +139,7 @@ function Duel({ pairs, labels, chosen, choose, result, rules, scale }: DuelProps
           votes: formatAmount(more, scale),
           against: formatWeight(fewer, scale),
         })}{" "}
-        {result.system === "schulze" && (
-          <StrongestPath pairs={pairs} labels={labels} chosen={chosen} result={result} rules={rules} scale={scale} />
-        )}
+        {result.system === "schulze" && <StrongestPath {...duel} />}
       </p>
     </div>
   );

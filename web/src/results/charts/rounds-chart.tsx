@@ -36,7 +36,7 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
     const maxWeight = Math.max(...lane.weights);
     return choices.length === 1 && maxWeight > goalWeight / 2 ? Math.max(maxWeight, goalWeight) : maxWeight;
   });
-  const scale = HEIGHT / highest.reduce((all, one) => all + one, 0 || 1e-9);
+  const scale = HEIGHT / highest.reduce((all, one) => all + one, 1e-9);
   let below = HEAD * textZoom;
   const bases = highest.map((maxWeight) => {
     below += Math.max((NAME - CAPTION / 2) * textZoom, maxWeight * scale) + CAPTION * textZoom;
@@ -72,7 +72,7 @@ export function RoundsChart({ result, scale: weights }: { result: ResultDocument
         <svg width={width} height={below} aria-hidden="true">
           <g transform={mirrored ? `translate(${width} 0) scale(-1 1)` : undefined}>
             {flows.map((flow, i) => (
-              <path key={i} class={classOf(lanes, flow.from)} d={bandOf(flow, { flows, bases, scale, at, lanes })} />
+              <path key={i} class={classOf(lanes, flow.from)} d={bandOf(flow, { flows, bases, scale, at })} />
             ))}
             {lanes.map(({ weights }, lane) =>
               weights.map((weight, round) =>
@@ -173,7 +173,6 @@ interface Layout {
   bases: readonly number[];
   scale: number;
   at(round: number): number;
-  lanes: readonly Lane[];
 }
 
 /** The SVG path of a band between two blocks. Weight that stays is at the bottom, transfers are on top. */

@@ -1,7 +1,7 @@
 // Tests the checks that read the public log, with the log of the mock.
 import { beforeEach, expect, it, vi } from "vitest";
 import { isReceiptSigned, parseCheckpoint, signerOf } from "../../../src/audit/log/note";
-import { continueLog, forgetCheckpoint, rememberedNote } from "../../../src/audit/log/remembered";
+import { checkAndRememberCheckpoint, forgetCheckpoint, rememberedNote } from "../../../src/audit/log/remembered";
 import { labelHash } from "../../../src/audit/receipt";
 import { Findings } from "../../../src/audit/verify/findings";
 import { searchLog } from "../../../src/audit/verify/log-search";
@@ -31,28 +31,28 @@ beforeEach(() => {
 it("follows a log that grows across tiles, and keeps its newest checkpoint", async () => {
   const early = growTo(1);
   for (const size of [1, 2, 7, 255, 256, 257, 513, 1100]) {
-    expect(await continueLog(growTo(size))).toBeNull();
+    expect(await checkAndRememberCheckpoint(growTo(size))).toBeNull();
   }
 
-  expect(await continueLog(early)).toBeNull();
+  expect(await checkAndRememberCheckpoint(early)).toBeNull();
   expect(rememberedNote()).toBe(log.checkpoint());
 });
 
 it.each([300, 301, 700])("finds a fork in a log of %i, and keeps the evidence", async (size) => {
   const seen = growTo(300);
-  await continueLog(seen);
+  await checkAndRememberCheckpoint(seen);
   log.entries[17] = log.entries[18];
 
-  expect(await continueLog(growTo(size))).toBe("forked");
+  expect(await checkAndRememberCheckpoint(growTo(size))).toBe("forked");
   expect(rememberedNote()).toBe(seen.note);
 });
 
 it("finds a log that has lost its end, and tells a restore from it", async () => {
-  await continueLog(growTo(300));
+  await checkAndRememberCheckpoint(growTo(300));
   log.entries.length = 290;
 
-  expect(await continueLog(checkpoint())).toBe("stale");
-  expect(await continueLog({ ...checkpoint(), origin: "localhost/log/00000002" })).toBe("restored");
+  expect(await checkAndRememberCheckpoint(checkpoint())).toBe("stale");
+  expect(await checkAndRememberCheckpoint({ ...checkpoint(), origin: "localhost/log/00000002" })).toBe("restored");
 });
 
 it("takes no cached tile from before a restore", async () => {
@@ -63,15 +63,15 @@ it("takes no cached tile from before a restore", async () => {
       .get(path)
       .clone(),
   );
-  await continueLog(growTo(100));
-  await continueLog(growTo(300));
+  await checkAndRememberCheckpoint(growTo(100));
+  await checkAndRememberCheckpoint(growTo(300));
   log.entries.length = 100;
   forgetCheckpoint();
   const restored = (size) => ({ ...growTo(size, "a later vote"), origin: "localhost/log/00000002" });
 
-  await continueLog(restored(200));
+  await checkAndRememberCheckpoint(restored(200));
 
-  expect(await continueLog(restored(310))).toBeNull();
+  expect(await checkAndRememberCheckpoint(restored(310))).toBeNull();
 });
 
 it("refuses forged signatures", async () => {

@@ -1,12 +1,12 @@
 // A name that a wallet has chosen never reaches a page without its address.
 import { expect, it } from "vitest";
-import { withLabels } from "../../../src/api/labelled-names";
+import { withWalletPrefixes } from "../../../src/api/labelled-names";
 
 const ID = "32207a82-b55e-8c24-b280-1261f9236c35";
 const wallet = { address: `0x9670${"0".repeat(32)}715c` };
 
 async function shown(person, find = async () => [{ id: ID, wallet }]) {
-  const { items } = await withLabels({ items: [{ handle: "eve", ...person }] }, find);
+  const { items } = await withWalletPrefixes({ items: [{ handle: "eve", ...person }] }, find);
   return items[0].displayName;
 }
 

@@ -1,9 +1,9 @@
 // Checks the exclusions, the proxies and the attendance of a meeting's vote against its own archive.
 import type { Remark } from "../../statement/statement";
-import { type Electorate, sums } from "../electorate";
+import { type Electorate, sumFlowsBy } from "../electorate";
 import type { Findings } from "../findings";
 import { microsOf, needsMeeting, type Records, type ShownVote, textsOf } from "../records";
-import type { Sheet } from "./sheet";
+import type { TellerSheet } from "./sheet";
 
 /** The facts that only a vote of a meeting has. */
 export interface MeetingVote {
@@ -22,7 +22,7 @@ export interface MeetingVote {
   excluded: readonly string[];
   admitted: Electorate["admitted"];
   /** The paper ballots, which rest on trust in the tellers. */
-  onPaper: Sheet["cast"];
+  onPaper: TellerSheet["cast"];
   notes: Set<Remark>;
 }
 
@@ -31,12 +31,13 @@ export function checkAttendance(
   {
     vote,
     records,
-    electorate: { weights, flows, admitted },
+    electorate,
     sheet,
-  }: { vote: ShownVote; records: Records; electorate: Electorate; sheet: Sheet },
+  }: { vote: ShownVote; records: Records; electorate: Electorate; sheet: TellerSheet },
   { counted, castBy }: { counted: ReadonlyMap<string, unknown>; castBy: ReadonlyMap<string, string> },
   findings: Findings,
 ): MeetingVote | null {
+  const { weights, flows, admitted } = electorate;
   const { meetingId, heldAt } = records.first("PUBLISHED");
   const { excluded } = records.first("ELECTORATE");
   if (meetingId === undefined) {
@@ -53,7 +54,7 @@ export function checkAttendance(
   for (const id of textsOf(excluded)) {
     findings.require(!weights.has(id.toLowerCase()), "electorate", id);
   }
-  const received = sums(flows, ({ target }) => target);
+  const received = sumFlowsBy(flows, ({ target }) => target);
   const own = new Map([...weights].map(([id, weight]) => [id, weight - (received.get(id) ?? 0n)]));
   const voters = [...counted.keys()];
   const ownVoters = voters.filter((id) => !castBy.has(id));
@@ -93,7 +94,7 @@ function countPresent(
   const logged = records.first("ATTENDED");
   const there = new Set(textsOf(logged.inPerson).filter((id) => own.has(id)));
   const carried = flows.filter(({ via, target }) => there.has(target) && !via.some((id) => there.has(id)));
-  const represented = sums(carried, ({ via }) => via[0] ?? "");
+  const represented = sumFlowsBy(carried, ({ via }) => via[0] ?? "");
   const weights = [...[...there].map((id) => own.get(id) ?? 0n), ...represented.values()].filter(
     (weight) => weight > 0n,
   );

@@ -8,7 +8,7 @@ import type { Findings } from "../findings";
 import { type LoggedRecord, microsOf, type Records, type ShownVote, textsOf } from "../records";
 
 /** The sheet of a vote. Without the record `PAPER` it has no rows. */
-export class Sheet {
+export class TellerSheet {
   /** The ballots of the sheet that have weight. */
   cast = { weight: 0n, ballots: 0n };
   private readonly rows = new Map<string, string | undefined>();

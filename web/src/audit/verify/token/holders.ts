@@ -4,14 +4,9 @@ import type { Schemas } from "../../../api/types";
 import type { Rules } from "../../../count/model";
 import type { Electorate } from "../electorate";
 import type { Findings } from "../findings";
+import type { Label } from "../records";
 
-interface Label {
-  voterId: string;
-  revision: number;
-  castBy?: unknown;
-}
-
-export class Holders {
+export class ProxyHolderBallots {
   /** For each giver whose counted ballot a holder has cast, that holder. */
   readonly castBy = new Map<string, string>();
   private readonly byGiver = new Map<string, Label[]>();
