@@ -72,8 +72,8 @@ final class Behaviors {
     private final IOrigin images;
 
     Behaviors(Construct scope, Buckets buckets, ApiOrigin apiOrigin) {
-        caches = new CachePolicies(scope);
-        headers = new HeaderPolicies(scope);
+        caches = CachePolicies.create(scope);
+        headers = HeaderPolicies.create(scope);
         functions = new EdgeFunctions(scope);
         withoutCookies = withoutCookies(scope);
         api = apiOrigin.origin("api");

@@ -12,13 +12,9 @@ import software.constructs.Construct;
  * How long each kind of response may be cached, and what is part of its key. The minimum is always
  * zero: with a higher one CloudFront would store {@code private} responses.
  */
-final class CachePolicies {
-    private final CachePolicy publicApi;
-    private final CachePolicy pages;
-    private final CachePolicy files;
-
-    CachePolicies(Construct scope) {
-        publicApi =
+record CachePolicies(CachePolicy publicApi, CachePolicy pages, CachePolicy files) {
+    static CachePolicies create(Construct scope) {
+        CachePolicy publicApi =
                 policy(scope, "PublicApi", "public-api")
                         .comment("As long as Cache-Control allows; without it not at all")
                         .defaultTtl(Duration.seconds(0))
@@ -28,30 +24,19 @@ final class CachePolicies {
                                 CacheHeaderBehavior.allowList("Authorization", "Freshness-Token"))
                         .queryStringBehavior(CacheQueryStringBehavior.all())
                         .build();
-        pages =
+        CachePolicy pages =
                 policy(scope, "Pages", "pages")
                         .comment("Pages, which are revalidated by their ETag")
                         .defaultTtl(Duration.seconds(0))
                         .maxTtl(Duration.days(1))
                         .build();
-        files =
+        CachePolicy files =
                 policy(scope, "Files", "files")
                         .comment("Files whose names change with their content")
                         .defaultTtl(Duration.days(1))
                         .maxTtl(Duration.days(365))
                         .build();
-    }
-
-    CachePolicy publicApi() {
-        return publicApi;
-    }
-
-    CachePolicy pages() {
-        return pages;
-    }
-
-    CachePolicy files() {
-        return files;
+        return new CachePolicies(publicApi, pages, files);
     }
 
     private static CachePolicy.Builder policy(Construct scope, String id, String name) {

@@ -12,24 +12,17 @@ import software.amazon.awscdk.services.cloudfront.FunctionCode;
 import software.amazon.awscdk.services.cloudfront.FunctionRuntime;
 import software.constructs.Construct;
 
-/** The JavaScript functions that CloudFront runs for each request, before it reads its cache. */
-final class EdgeFunctions {
-    private final Function pagePath;
-    private final Function imageFormat;
-
+/**
+ * The JavaScript functions that CloudFront runs for each request, before it reads its cache.
+ *
+ * @param pagePath maps every page of the web app to its single HTML document
+ * @param imageFormat maps an image to the best format that the viewer supports
+ */
+record EdgeFunctions(Function pagePath, Function imageFormat) {
     EdgeFunctions(Construct scope) {
-        pagePath = function(scope, "PagePath", "page-path");
-        imageFormat = function(scope, "ImageFormat", "image-format");
-    }
-
-    /** Maps every page of the web app to its single HTML document. */
-    Function pagePath() {
-        return pagePath;
-    }
-
-    /** Maps an image to the best format that the viewer supports. */
-    Function imageFormat() {
-        return imageFormat;
+        this(
+                function(scope, "PagePath", "page-path"),
+                function(scope, "ImageFormat", "image-format"));
     }
 
     /** The source of the function {@code name}. */

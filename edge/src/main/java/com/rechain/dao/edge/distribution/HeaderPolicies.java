@@ -22,7 +22,8 @@ import software.constructs.Construct;
  * take precedence. {@code Cache-Control} is never set here, because it would also apply to errors:
  * a missing file would be cached like the file itself.
  */
-final class HeaderPolicies {
+record HeaderPolicies(
+        ResponseHeadersPolicy api, ResponseHeadersPolicy web, ResponseHeadersPolicy images) {
     /** The content security policy, the same as the gateway's. */
     private static final String WEB_CONTENT =
             "default-src 'self'; img-src 'self' blob:; object-src 'none'; base-uri 'none';"
@@ -30,32 +31,17 @@ final class HeaderPolicies {
 
     private static final String SANDBOX_POLICY = "default-src 'none'; sandbox";
 
-    private final ResponseHeadersPolicy api;
-    private final ResponseHeadersPolicy web;
-    private final ResponseHeadersPolicy images;
-
-    HeaderPolicies(Construct scope) {
-        api = policy(scope, "Api", ResponseSecurityHeadersBehavior.builder(), false).build();
-        web = policy(scope, "Web", forContent(pagePolicy(scope)), true).build();
-        images =
-                policy(scope, "Images", forContent(SANDBOX_POLICY), true)
-                        .customHeadersBehavior(
-                                ResponseCustomHeadersBehavior.builder()
-                                        .customHeaders(List.of(header("Vary", "Accept")))
-                                        .build())
+    static HeaderPolicies create(Construct scope) {
+        ResponseCustomHeadersBehavior varyByAccept =
+                ResponseCustomHeadersBehavior.builder()
+                        .customHeaders(List.of(header("Vary", "Accept")))
                         .build();
-    }
-
-    ResponseHeadersPolicy api() {
-        return api;
-    }
-
-    ResponseHeadersPolicy web() {
-        return web;
-    }
-
-    ResponseHeadersPolicy images() {
-        return images;
+        return new HeaderPolicies(
+                policy(scope, "Api", ResponseSecurityHeadersBehavior.builder(), false).build(),
+                policy(scope, "Web", forContent(pagePolicy(scope)), true).build(),
+                policy(scope, "Images", forContent(SANDBOX_POLICY), true)
+                        .customHeadersBehavior(varyByAccept)
+                        .build());
     }
 
     /** A parameter, so that an operator can allow more, such as a monitoring agent. */

@@ -3,11 +3,9 @@ package com.rechain.dao.edge.origin;
 import com.rechain.dao.edge.security.PrivateBucket;
 import java.util.List;
 import java.util.Map;
-import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.services.iam.PolicyStatement;
 import software.amazon.awscdk.services.iam.ServicePrincipal;
 import software.amazon.awscdk.services.s3.Bucket;
-import software.amazon.awscdk.services.s3.LifecycleRule;
 import software.constructs.Construct;
 
 /**
@@ -18,15 +16,8 @@ final class ConnectionLog {
     private final Bucket bucket;
 
     ConnectionLog(Construct scope) {
-        bucket =
-                // Keep this id: changing it would replace the deployed bucket.
-                PrivateBucket.create(scope, "AccessLog")
-                        .lifecycleRules(
-                                List.of(
-                                        LifecycleRule.builder()
-                                                .expiration(Duration.days(90))
-                                                .build()))
-                        .build();
+        // Keep this id: changing it would replace the deployed bucket.
+        bucket = PrivateBucket.forLogs(scope, "AccessLog");
         bucket.addToResourcePolicy(
                 PolicyStatement.Builder.create()
                         .principals(

@@ -92,7 +92,7 @@ final class FirewallRules {
                 .visibilityConfig(metricsNamed(name));
     }
 
-    /** Compares {@code field} with {@code text}; {@code how} is a WAF positional constraint. */
+    /** Compares {@code field} with {@code text}, with a WAF constraint such as EXACTLY. */
     static StatementProperty matches(FieldToMatchProperty field, String how, String text) {
         return StatementProperty.builder()
                 .byteMatchStatement(

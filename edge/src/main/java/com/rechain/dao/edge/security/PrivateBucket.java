@@ -1,8 +1,11 @@
 package com.rechain.dao.edge.security;
 
+import java.util.List;
+import software.amazon.awscdk.Duration;
 import software.amazon.awscdk.services.s3.BlockPublicAccess;
 import software.amazon.awscdk.services.s3.Bucket;
 import software.amazon.awscdk.services.s3.BucketEncryption;
+import software.amazon.awscdk.services.s3.LifecycleRule;
 import software.constructs.Construct;
 
 /**
@@ -18,5 +21,11 @@ public final class PrivateBucket {
                 .blockPublicAccess(BlockPublicAccess.BLOCK_ALL)
                 .encryption(BucketEncryption.S3_MANAGED)
                 .enforceSsl(true);
+    }
+
+    /** Creates a bucket whose objects expire after 90 days. */
+    public static Bucket forLogs(Construct scope, String id) {
+        LifecycleRule expiry = LifecycleRule.builder().expiration(Duration.days(90)).build();
+        return create(scope, id).lifecycleRules(List.of(expiry)).build();
     }
 }
