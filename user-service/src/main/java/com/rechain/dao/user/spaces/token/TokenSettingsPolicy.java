@@ -37,7 +37,6 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
         this.primary = primary;
     }
 
-    /** The token part of the settings of a token space. */
     static TokenSettings token(Settings settings) {
         return Objects.requireNonNull(settings.token());
     }

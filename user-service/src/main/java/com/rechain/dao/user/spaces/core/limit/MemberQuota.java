@@ -24,12 +24,7 @@ final class MemberQuota {
 
     private final Map<UUID, Share> shares = new ConcurrentHashMap<>();
 
-    /**
-     * The free member slots that this process may use without counting.
-     *
-     * @param most the member limit that the share was computed from
-     * @param places the slots that are left
-     */
+    /** The free member slots that this process may use without counting, for one member limit. */
     private record Share(int most, int places, Instant until) {}
 
     /** Uses one reserved slot; returns false if the members must be counted. */

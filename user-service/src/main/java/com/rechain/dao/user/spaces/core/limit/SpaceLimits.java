@@ -14,9 +14,9 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects requests if a space is closed or has reached a limit. It throws, so that the current
@@ -150,17 +150,12 @@ public class SpaceLimits {
         return new SpaceTerms(
                 row.getString("closed_reason"),
                 new Limits(
-                        overrideOrDefault(
-                                Columns.integerOrNull(row, "members"), defaults.members()),
-                        overrideOrDefault(
-                                Columns.integerOrNull(row, "open_proposals"),
-                                defaults.openProposals()),
-                        overrideOrDefault(
-                                Columns.integerOrNull(row, "invitations_per_day"),
-                                defaults.invitationsPerDay())));
+                        limit(row, "members", defaults.members()),
+                        limit(row, "open_proposals", defaults.openProposals()),
+                        limit(row, "invitations_per_day", defaults.invitationsPerDay())));
     }
 
-    private static int overrideOrDefault(@Nullable Integer override, int defaultValue) {
-        return override == null ? defaultValue : override;
+    private static int limit(ResultSet row, String column, int defaultValue) throws SQLException {
+        return Objects.requireNonNullElse(Columns.integerOrNull(row, column), defaultValue);
     }
 }

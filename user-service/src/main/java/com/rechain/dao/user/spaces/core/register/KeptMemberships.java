@@ -10,6 +10,8 @@ import com.rechain.dao.user.identity.link.MailLinks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -88,16 +90,12 @@ public class KeptMemberships {
     }
 
     private List<KeptMembership> find(String condition, Object... values) {
-        return primary.call(c ->
-                Sql.of(FIND)
-                        .add(condition, values)
-                        .list(
-                                c,
-                                row ->
-                                        new KeptMembership(
-                                                Columns.id(row, 1),
-                                                Columns.id(row, 2),
-                                                Columns.id(row, 3),
-                                                row.getString(4))));
+        return primary.call(
+                c -> Sql.of(FIND).add(condition, values).list(c, KeptMemberships::read));
+    }
+
+    private static KeptMembership read(ResultSet row) throws SQLException {
+        return new KeptMembership(
+                Columns.id(row, 1), Columns.id(row, 2), Columns.id(row, 3), row.getString(4));
     }
 }

@@ -31,7 +31,7 @@ public final class MemberRows {
 
     public static Optional<MemberView> find(Connection connection, UUID spaceId, UUID accountId)
             throws SQLException {
-        return Sql.of(ONE).with(spaceId).with(accountId).first(connection, MemberRows::view);
+        return Sql.of(ONE).with(spaceId, accountId).first(connection, MemberRows::view);
     }
 
     /**

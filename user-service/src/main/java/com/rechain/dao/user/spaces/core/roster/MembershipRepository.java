@@ -43,10 +43,7 @@ public class MembershipRepository {
 
     public Optional<Membership> find(UUID spaceId, UUID accountId) {
         return primary.call(c ->
-                Sql.of(FIND)
-                        .with(spaceId)
-                        .with(accountId)
-                        .first(c, MembershipRepository::membership));
+                Sql.of(FIND).with(spaceId, accountId).first(c, MembershipRepository::membership));
     }
 
     /**
@@ -69,40 +66,26 @@ public class MembershipRepository {
         return hasOther(spaceId, accountId, "%");
     }
 
-    void insert(Membership membership, Instant now) {
-        primary.call(c ->
-                Sql.of(INSERT)
-                        .with(membership.spaceId())
-                        .with(membership.accountId())
-                        .with(membership.role())
-                        .with(membership.state().announced())
-                        .with(membership.state().exclusion())
-                        .with(membership.joinedAt())
-                        .with(now)
-                        .update(c));
+    void insert(Membership member, Instant now) {
+        Sql insert = Sql.of(INSERT).with(member.spaceId(), member.accountId());
+        primary.call(withValues(insert, member, now)::update);
     }
 
-    void update(Membership membership, Instant now) {
-        primary.call(c ->
-                Sql.of(UPDATE)
-                        .with(membership.role())
-                        .with(membership.state().announced())
-                        .with(membership.state().exclusion())
-                        .with(membership.joinedAt())
-                        .with(now)
-                        .with(membership.spaceId())
-                        .with(membership.accountId())
-                        .update(c));
+    void update(Membership member, Instant now) {
+        Sql update = withValues(Sql.of(UPDATE), member, now);
+        primary.call(update.with(member.spaceId(), member.accountId())::update);
     }
 
-    private boolean hasOther(UUID spaceId, UUID accountId, String role) {
-        return primary.call(c ->
-                        Sql.of(OTHERS)
-                                .with(spaceId)
-                                .with(accountId)
-                                .with(role)
-                                .first(c, row -> row.getString("role")))
-                .isPresent();
+    /** Adds the columns after the key, which INSERT and UPDATE list in the same order. */
+    private static Sql withValues(Sql statement, Membership member, Instant now) {
+        MembershipState state = member.state();
+        return statement.with(
+                member.role(), state.announced(), state.exclusion(), member.joinedAt(), now);
+    }
+
+    private boolean hasOther(UUID spaceId, UUID accountId, String rolePattern) {
+        Sql select = Sql.of(OTHERS).with(spaceId, accountId, rolePattern);
+        return primary.call(c -> select.first(c, _ -> true)).isPresent();
     }
 
     private static Membership membership(ResultSet row) throws SQLException {

@@ -86,7 +86,7 @@ public class Roster {
         return admitNew(spaceId, accountId, role, weight, reason);
     }
 
-    /** Like {@link #admit}, for an account that has no email address. */
+    /** Like {@link #admit}, but skips the check for a membership reserved by email address. */
     @Transactional(TxType.MANDATORY)
     public MemberView admitNew(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {

@@ -26,38 +26,29 @@ import org.jspecify.annotations.Nullable;
 public class Space {
     @Id private UUID id;
 
-    @Column(name = "slug")
     private String slug;
 
-    @Column(name = "name")
     private String name;
 
-    @Column(name = "about")
     private String about;
 
-    @Column(name = "logo")
     private @Nullable String logo;
 
-    @Column(name = "cover")
     private @Nullable String cover;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "visibility")
     private Visibility visibility;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "joining")
     private Joining joining;
 
     @Column(name = "ballot_links")
     private boolean ballotLinks;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "template")
     private @Nullable SpaceTemplate template;
 
     @Enumerated(EnumType.STRING)
-    @Column(name = "status")
     private SpaceStatus status;
 
     @Column(name = "join_without_weight")
@@ -75,7 +66,6 @@ public class Space {
     @Column(name = "token_contract")
     private @Nullable String tokenContract;
 
-    @Column(name = "official")
     private boolean official;
 
     @Column(name = "closed_reason")
@@ -93,9 +83,7 @@ public class Space {
     @Column(name = "updated_at")
     private Instant updatedAt;
 
-    @Version
-    @Column(name = "version")
-    private long version;
+    @Version private long version;
 
     /** For Hibernate only. */
     protected Space() {}

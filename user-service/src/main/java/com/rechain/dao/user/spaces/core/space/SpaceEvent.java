@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The events about spaces that other services receive. */
 sealed interface SpaceEvent {
-    /** The event's type, including its version. */
-    String type();
 
     record Created(
             UUID spaceId,
@@ -18,10 +16,7 @@ sealed interface SpaceEvent {
             UUID ownerId,
             Instant createdAt)
             implements SpaceEvent {
-        @Override
-        public String type() {
-            return "space.created.v1";
-        }
+        static final String TYPE = "space.created.v1";
     }
 
     /**
@@ -45,9 +40,6 @@ sealed interface SpaceEvent {
             long version,
             Instant changedAt)
             implements SpaceEvent {
-        @Override
-        public String type() {
-            return "space.settings-changed.v1";
-        }
+        static final String TYPE = "space.settings-changed.v1";
     }
 }

@@ -91,16 +91,12 @@ public class SpaceService {
         if (space == null) {
             return new UnknownSpace();
         }
-        switch (members.standing(space.view().id(), editor)) {
-            case NOT_A_MEMBER -> {
-                return space.visibility() == Visibility.PRIVATE
-                        ? new UnknownSpace()
-                        : new NotAllowed();
-            }
-            case MEMBER -> {
-                return new NotAllowed();
-            }
-            case OWNER_OR_ADMIN -> {}
+        Standing standing = members.standing(space.view().id(), editor);
+        if (standing == Standing.NOT_A_MEMBER && space.visibility() == Visibility.PRIVATE) {
+            return new UnknownSpace();
+        }
+        if (standing != Standing.OWNER_OR_ADMIN) {
+            return new NotAllowed();
         }
         if (!new EntityTag(space.version()).isNamedBy(ifMatch)) {
             return new Stale();
@@ -175,6 +171,7 @@ public class SpaceService {
         SpaceView view = space.view();
         append(
                 view,
+                SpaceEvent.Created.TYPE,
                 new SpaceEvent.Created(
                         view.id(), view.slug(), view.name(), view.visibility(), founder, now));
         members.addFounder(view, founder, now);
@@ -211,6 +208,7 @@ public class SpaceService {
         SpaceView view = space.view();
         append(
                 view,
+                SpaceEvent.SettingsChanged.TYPE,
                 new SpaceEvent.SettingsChanged(
                         view.id(),
                         view.slug(),
@@ -225,8 +223,8 @@ public class SpaceService {
         return view;
     }
 
-    private void append(SpaceView about, SpaceEvent event) {
-        outbox.append(event.type(), about.id(), event);
+    private void append(SpaceView about, String type, SpaceEvent event) {
+        outbox.append(type, about.id(), event);
         invalidations.afterCommit(PublicSpaceCache.tagsOf(about));
     }
 }

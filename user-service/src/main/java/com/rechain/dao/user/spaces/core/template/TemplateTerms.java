@@ -10,12 +10,7 @@ import java.util.Map;
  * @param days how long a vote lasts, if its author chooses nothing else
  */
 public record TemplateTerms(Joining joining, Quorum quorum, int days, Delegating delegating) {
-    /**
-     * How much participation a vote needs.
-     *
-     * @param members true to count members, false to count weight
-     * @param percent the required share of all members or all weight, at least 1
-     */
+    /** How much participation a vote needs, in percent of all members or of all weight. */
     public record Quorum(boolean members, int percent) {
         public Quorum {
             if (percent < 1 || percent > 100) {

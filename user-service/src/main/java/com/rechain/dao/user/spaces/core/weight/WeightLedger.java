@@ -88,7 +88,7 @@ public class WeightLedger {
     @Transactional(TxType.MANDATORY)
     public void open(UUID spaceId, Instant now) {
         Instant before = now.minus(1, ChronoUnit.MICROS);
-        primary.call(c -> Sql.of(OPEN).with(spaceId).with(before).update(c));
+        primary.call(c -> Sql.of(OPEN).with(spaceId, before).update(c));
     }
 
     /**
@@ -140,11 +140,7 @@ public class WeightLedger {
     /** The last checkpoint at or before {@code at}; empty if there is none. */
     public static Optional<Checkpoint> at(
             Connection connection, UUID spaceId, UUID accountId, Instant at) throws SQLException {
-        return Sql.of(AT)
-                .with(spaceId)
-                .with(accountId)
-                .with(at)
-                .first(connection, WeightLedger::checkpoint);
+        return Sql.of(AT).with(spaceId, accountId, at).first(connection, WeightLedger::checkpoint);
     }
 
     /** The weight that a space gives to a new member for whom no admin or invitation names one. */

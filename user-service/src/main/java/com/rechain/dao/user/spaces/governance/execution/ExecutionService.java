@@ -18,6 +18,8 @@ import com.rechain.dao.user.spaces.governance.settings.SettingsService;
 import com.rechain.dao.user.spaces.members.membership.DecidedRoles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -53,7 +55,11 @@ public class ExecutionService {
         this.primary = primary;
     }
 
-    private record PastExecution(String requestHash, String result) {}
+    private record PastExecution(String requestHash, String result) {
+        static PastExecution read(ResultSet row) throws SQLException {
+            return new PastExecution(row.getString("order_hash"), row.getString("result"));
+        }
+    }
 
     /** Carries out {@code request} in a space, unless it was done before. */
     @Transactional
@@ -73,15 +79,8 @@ public class ExecutionService {
         }
         ExecutionOutcome outcome = carryOut(spaceId, request);
         if (outcome instanceof ExecutionOutcome.Done(String result)) {
-            primary.call(c ->
-                    Sql.of(INSERT)
-                            .with(spaceId)
-                            .with(executionId)
-                            .with(request.proposalId())
-                            .with(hash)
-                            .with(result)
-                            .with(now)
-                            .update(c));
+            Sql insert = Sql.of(INSERT).with(spaceId, executionId, request.proposalId());
+            primary.call(insert.with(hash, result, now)::update);
         }
         return outcome;
     }
@@ -156,16 +155,8 @@ public class ExecutionService {
     }
 
     private Optional<PastExecution> find(UUID spaceId, UUID executionId) {
-        return primary.call(c ->
-                Sql.of(FIND)
-                        .with(spaceId)
-                        .with(executionId)
-                        .first(
-                                c,
-                                row ->
-                                        new PastExecution(
-                                                row.getString("order_hash"),
-                                                row.getString("result"))));
+        Sql select = Sql.of(FIND).with(spaceId, executionId);
+        return primary.call(c -> select.first(c, PastExecution::read));
     }
 
     private static String hash(ExecutionRequest request) {

@@ -29,7 +29,7 @@ public class InternalExecutionResource {
         this.executions = executions;
     }
 
-    /** A human-readable sentence that says what was done. */
+    /** The response to an execution: a human-readable sentence that says what was done. */
     public record ExecutionResult(String result) {}
 
     @PUT

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A change of a space's weight decimals: {@code to} is the new number of decimals. */
+/** A change of the number of decimals that the weights of a space have. */
 record Rescaling(UUID spaceId, WeightScale from, int to, Instant effectiveAt) {
     /** The weight with the new decimals; empty if they cannot hold it. */
     Optional<Weight> convert(Weight weight) {

@@ -4,7 +4,6 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** The result of changing settings. */
 public sealed interface SettingsOutcome {
-    /** The settings after the change. */
     record Set(SettingsView settings) implements SettingsOutcome {}
 
     /** The settings have changed since the caller read them. */

@@ -1,7 +1,6 @@
 package com.rechain.dao.user.spaces.governance.settings;
 
 import com.rechain.dao.platform.domain.weight.WeightScale;
-import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings;
@@ -10,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /** Reads and adds versions of settings, over a connection to the primary or the replica. */
 final class SettingsRows {
@@ -32,7 +30,6 @@ final class SettingsRows {
 
     private SettingsRows() {}
 
-    /** The current settings. */
     static SettingsView latest(Connection connection, UUID spaceId) throws SQLException {
         return Sql.of(LATEST)
                 .with(spaceId)
@@ -59,18 +56,13 @@ final class SettingsRows {
             throws SQLException {
         return version == 0
                 ? Optional.of(SettingsView.defaults(spaceId))
-                : Sql.of(FIND).with(spaceId).with(version).first(connection, SettingsRows::view);
+                : Sql.of(FIND).with(spaceId, version).first(connection, SettingsRows::view);
     }
 
     static int insert(Connection connection, SettingsView view) throws SQLException {
         return Sql.of(INSERT)
-                .with(view.spaceId())
-                .with(view.version())
-                .with(CanonicalSettings.text(view.settings()))
-                .with(view.sha256())
-                .with(view.setBy())
-                .with(view.proposalId())
-                .with(view.setAt())
+                .with(view.spaceId(), view.version(), CanonicalSettings.text(view.settings()))
+                .with(view.sha256(), view.setBy(), view.proposalId(), view.setAt())
                 .update(connection);
     }
 
@@ -80,13 +72,8 @@ final class SettingsRows {
                 row.getLong("version"),
                 row.getString("sha256"),
                 CanonicalSettings.parse(row.getString("content")),
-                idOrNull(row, "set_by"),
-                idOrNull(row, "proposal_id"),
+                Columns.idOrNull(row, "set_by"),
+                Columns.idOrNull(row, "proposal_id"),
                 Columns.instant(row, "set_at"));
-    }
-
-    private static @Nullable UUID idOrNull(ResultSet row, String column) throws SQLException {
-        byte[] id = row.getBytes(column);
-        return id == null ? null : Ids.fromBytes(id);
     }
 }

@@ -13,6 +13,7 @@ import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog.Author;
+import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
@@ -21,7 +22,6 @@ import com.rechain.dao.user.spaces.governance.settings.content.CanonicalSettings
 import com.rechain.dao.user.spaces.governance.settings.content.Settings;
 import com.rechain.dao.user.spaces.governance.settings.content.SettingsCheck;
 import com.rechain.dao.user.spaces.governance.settings.content.SettingsPolicy;
-import com.rechain.dao.user.spaces.members.membership.MembershipService;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class SettingsService {
     private final SpaceService spaces;
-    private final MembershipService memberships;
+    private final Roster roster;
     private final WeightLedger ledger;
     private final Primary primary;
     private final SettingsVersions versions;
@@ -53,7 +53,7 @@ public class SettingsService {
 
     SettingsService(
             SpaceService spaces,
-            MembershipService memberships,
+            Roster roster,
             WeightLedger ledger,
             Primary primary,
             SettingsVersions versions,
@@ -62,7 +62,7 @@ public class SettingsService {
             ChangeLog log,
             @All List<SettingsPolicy> policies) {
         this.spaces = spaces;
-        this.memberships = memberships;
+        this.roster = roster;
         this.ledger = ledger;
         this.primary = primary;
         this.versions = versions;
@@ -91,7 +91,7 @@ public class SettingsService {
         if (space == null) {
             return new SettingsOutcome.UnknownSpace();
         }
-        if (memberships.role(space.id(), editor).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
+        if (roster.role(space.id(), editor).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
             return new SettingsOutcome.NotAllowed();
         }
         Instant now = ledger.lockExisting(space.id());

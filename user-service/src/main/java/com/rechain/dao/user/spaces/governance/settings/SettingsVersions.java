@@ -35,7 +35,7 @@ class SettingsVersions {
             @Nullable UUID proposalId,
             Instant now) {
         UUID spaceId = present.spaceId();
-        String hash = CanonicalSettings.hash(CanonicalSettings.text(wanted));
+        String hash = CanonicalSettings.hash(wanted);
         SettingsView next =
                 new SettingsView(
                         spaceId, present.version() + 1, hash, wanted, setBy, proposalId, now);

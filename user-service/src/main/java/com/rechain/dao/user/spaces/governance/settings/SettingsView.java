@@ -18,8 +18,7 @@ public record SettingsView(
         @Schema(description = "The proposal that changed them.") @Nullable UUID proposalId,
         @Nullable Instant setAt) {
 
-    private static final String DEFAULT_HASH =
-            CanonicalSettings.hash(CanonicalSettings.text(Settings.DEFAULT));
+    private static final String DEFAULT_HASH = CanonicalSettings.hash(Settings.DEFAULT);
 
     static SettingsView defaults(UUID spaceId) {
         return new SettingsView(spaceId, 0, DEFAULT_HASH, Settings.DEFAULT, null, null, null);

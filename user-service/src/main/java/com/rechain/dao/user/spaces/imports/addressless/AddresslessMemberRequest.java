@@ -19,9 +19,7 @@ public record AddresslessMemberRequest(
                         pattern = Weight.FORM,
                         description =
                                 "By default the space gives it. With 0, the person can only hold proxies")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String weight,
         @Schema(
                         description =
@@ -38,10 +36,6 @@ public record AddresslessMemberRequest(
     }
 
     NewMember member() {
-        return new NewMember(
-                name,
-                weight == null ? null : Weight.parse(weight).orElseThrow(),
-                sharedAddress,
-                locale);
+        return new NewMember(name, Weight.ofValidated(weight), sharedAddress, locale);
     }
 }

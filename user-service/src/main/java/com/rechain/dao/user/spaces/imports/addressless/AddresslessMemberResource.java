@@ -68,19 +68,14 @@ public class AddresslessMemberResource {
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             @NotNull @Valid AddresslessMemberRequest request) {
         UUID editor = caller.require().userId();
+        String route = "POST /spaces/" + idOrSlug + "/addressless-members";
         return keys.once(
-                IdempotentRequest.of(
-                        editor,
-                        editor,
-                        key,
-                        "POST /spaces/" + idOrSlug + "/addressless-members",
-                        request),
-                () ->
-                        Response.status(Response.Status.CREATED)
-                                .entity(
-                                        members.add(
-                                                SpaceKey.parse(idOrSlug), editor, request.member()))
-                                .build());
+                IdempotentRequest.of(editor, editor, key, route, request),
+                () -> {
+                    MemberView added =
+                            members.add(SpaceKey.parse(idOrSlug), editor, request.member());
+                    return Response.status(Response.Status.CREATED).entity(added).build();
+                });
     }
 
     @GET

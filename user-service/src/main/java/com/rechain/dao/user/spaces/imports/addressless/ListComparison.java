@@ -9,6 +9,8 @@ import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -126,16 +128,14 @@ public class ListComparison {
         Sql select =
                 Sql.of(WITH_ADDRESS)
                         .with(editor.accountId(), spaceId, spaceId, clock.instant(), spaceId);
-        return list.lines().stream().allMatch(line -> line.name() == null)
-                ? List.of()
-                : primary.call(c ->
-                        select.list(
-                                c,
-                                row ->
-                                        new KnownPerson(
-                                                Columns.id(row, 1),
-                                                Objects.toString(row.getString(2), ""),
-                                                row.getString(3),
-                                                true)));
+        if (list.lines().stream().allMatch(line -> line.name() == null)) {
+            return List.of();
+        }
+        return primary.call(c -> select.list(c, ListComparison::person));
+    }
+
+    private static KnownPerson person(ResultSet row) throws SQLException {
+        return new KnownPerson(
+                Columns.id(row, 1), Objects.toString(row.getString(2), ""), row.getString(3), true);
     }
 }

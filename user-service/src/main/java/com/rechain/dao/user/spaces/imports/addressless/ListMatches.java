@@ -58,14 +58,14 @@ final class ListMatches {
                         ListMatches::mailbox)
                 .forEach((mailbox, lines) -> {
                     List<KnownPerson> own = owners.getOrDefault(mailbox, List.of());
-                    Optional<ListLine> holder =
+                    Optional<ListLine> ownerLine =
                             mailbox.isEmpty()
                                     ? Optional.empty()
                                     : holder(lines, own, sharers.getOrDefault(mailbox, List.of()));
-                    holder.ifPresent(
+                    ownerLine.ifPresent(
                             line -> own.forEach(person -> lineByPerson.put(person.id(), line)));
                     lines.stream()
-                            .filter(line -> !holder.equals(Optional.of(line)))
+                            .filter(line -> !ownerLine.equals(Optional.of(line)))
                             .forEach(unknown::add);
                 });
         // An invitee checked in at a meeting is addressless, but still matches by email.

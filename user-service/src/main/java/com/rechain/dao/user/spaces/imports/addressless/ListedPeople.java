@@ -63,7 +63,6 @@ public final class ListedPeople {
         }
     }
 
-    /** The lines of the new members. */
     public List<ListLine> newcomers() {
         return newcomers;
     }

@@ -39,7 +39,7 @@ public record ListLine(
         return named.text();
     }
 
-    /** The weight as a whole number of the smallest unit. */
+    /** The weight as a whole number of the smallest unit; null if the row has none. */
     public @Nullable Weight weight(int decimals) {
         return amount == null
                 ? null

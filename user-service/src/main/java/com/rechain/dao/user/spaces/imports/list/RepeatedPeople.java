@@ -67,11 +67,11 @@ public final class RepeatedPeople {
         for (ListLine line : sorted) {
             var sharing = byAddress.computeIfAbsent(line.person(), _ -> new ArrayList<>());
             var namesakes = byName.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>());
-            List<ListLine> own = own(list, line, line.lacksAddress() ? namesakes : sharing);
-            if (own.isEmpty()) {
-                Stream.of(people, sharing, namesakes).forEach(all -> all.add(own));
+            List<ListLine> samePerson = own(list, line, line.lacksAddress() ? namesakes : sharing);
+            if (samePerson.isEmpty()) {
+                Stream.of(people, sharing, namesakes).forEach(all -> all.add(samePerson));
             }
-            own.add(line);
+            samePerson.add(line);
         }
         return people;
     }

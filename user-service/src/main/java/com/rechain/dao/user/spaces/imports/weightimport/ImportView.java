@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The summary of an import of weights. */
+/** The summary of an import of member weights. */
 @Schema(name = "WeightImport")
 public record ImportView(
         UUID spaceId,

@@ -9,11 +9,13 @@ import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 
 /** Finds members of a space by id, handle or email address, in batches of 1,000. */
 final class RosterLookup {
@@ -53,63 +55,35 @@ final class RosterLookup {
                             .filter(member -> member.kind() == kind)
                             .map(PersonReference::value)
                             .toList();
-            addAll(connection, spaceId, kind, names, found);
+            found.putAll(select(connection, spaceId, kind, names));
         }
-        addOtherSpellings(connection, spaceId, lines, found);
-        return found;
-    }
-
-    /** Finds members whose email address is stored in another spelling (Unicode or Punycode). */
-    private static void addOtherSpellings(
-            Connection connection,
-            UUID spaceId,
-            List<WeightLine> lines,
-            Map<PersonReference, Found> found)
-            throws SQLException {
+        // An email address may be stored in another spelling (Unicode or Punycode).
         Map<String, PersonReference> spellings = new HashMap<>();
         lines.stream()
                 .map(WeightLine::member)
                 .filter(member -> !found.containsKey(member))
                 .forEach(member ->
                         member.otherValues().forEach(other -> spellings.put(other, member)));
-        Map<PersonReference, Found> others = new HashMap<>();
-        addAll(
-                connection,
-                spaceId,
-                PersonReference.Kind.EMAIL,
-                List.copyOf(spellings.keySet()),
-                others);
-        others.forEach((other, member) -> found.put(spellings.get(other.value()), member));
+        select(connection, spaceId, PersonReference.Kind.EMAIL, spellings.keySet())
+                .forEach((other, member) -> found.put(spellings.get(other.value()), member));
+        return found;
     }
 
-    private static void addAll(
+    private static Map<PersonReference, Found> select(
             Connection connection,
             UUID spaceId,
             PersonReference.Kind kind,
-            List<String> names,
-            Map<PersonReference, Found> found)
+            Collection<String> names)
             throws SQLException {
-        for (int from = 0; from < names.size(); from += BATCH) {
-            List<String> batch = names.subList(from, Math.min(names.size(), from + BATCH));
-            add(connection, spaceId, kind, batch, found);
+        Map<PersonReference, Found> found = new HashMap<>();
+        for (List<String> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+            String placeholders = String.join(",", Collections.nCopies(batch.size(), "?"));
+            Sql.of(FIND.formatted(WeightLedger.CURRENT_WEIGHT, kind.column(), placeholders))
+                    .with(spaceId)
+                    .with(batch.stream().map(kind::toParameter).toArray())
+                    .forEach(connection, row -> found.put(reference(kind, row), member(row)));
         }
-    }
-
-    private static void add(
-            Connection connection,
-            UUID spaceId,
-            PersonReference.Kind kind,
-            List<String> names,
-            Map<PersonReference, Found> found)
-            throws SQLException {
-        String placeholders = String.join(",", Collections.nCopies(names.size(), "?"));
-        Sql find =
-                Sql.of(FIND.formatted(WeightLedger.CURRENT_WEIGHT, kind.column(), placeholders))
-                        .with(spaceId);
-        for (String name : names) {
-            find.with(kind == PersonReference.Kind.USER_ID ? UUID.fromString(name) : name);
-        }
-        find.list(connection, row -> found.put(reference(kind, row), member(row)));
+        return found;
     }
 
     private static PersonReference reference(PersonReference.Kind kind, ResultSet row)

@@ -121,7 +121,7 @@ public class WeightImportResource {
                                 @Schema(
                                         type = SchemaType.ARRAY,
                                         implementation = JsonWeights.Item.class,
-                                        maxItems = JsonImportParser.MAX_LINES))
+                                        maxItems = JsonWeights.MAX_LINES))
             })
     @APIResponseSchema(ImportView.class)
     @Problems("malformed-request: each error names its line, or the parameter that is needed")

@@ -46,13 +46,13 @@ public class LetterCodeResource {
         this.caller = caller;
     }
 
-    /** The members who get a letter. */
+    /** The body of a request for the voting codes to print in postal letters. */
     public record LetterCodesRequest(
             @NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> memberIds,
             @Schema(description = "Needed if one of them has a code, which then ends")
                     @Nullable Boolean reprint) {}
 
-    /** The numbers for the minutes. */
+    /** How many printed voting codes were issued and used, for the minutes of a meeting. */
     @Schema(name = "LetterCodeCounts")
     public record CountsView(
             @Schema(description = "Members who got a code") int members,

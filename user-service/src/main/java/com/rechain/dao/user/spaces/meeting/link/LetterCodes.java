@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.meeting.link;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -19,6 +18,7 @@ import com.rechain.dao.user.spaces.members.ballotlink.BallotLinks;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +96,7 @@ public class LetterCodes {
                 Sql.of(ADDRESSLESS)
                         .with(spaceId)
                         .add(Sql.marks(memberIds.size()), memberIds.toArray());
-        List<UUID> members = primary.call(c -> select.list(c, row -> Columns.id(row, 1)));
+        List<UUID> members = primary.call(select::ids);
         if (members.isEmpty()) {
             return new LetterCodesView(List.of());
         }
@@ -112,17 +112,12 @@ public class LetterCodes {
                 now,
                 now.plus(BallotLinks.LIFETIME));
         primary.call(c -> MeetingLinkRows.insertCodes(c, codes, now));
-        log.add(
-                spaceId,
-                ChangeLog.Author.person(by, now),
-                members.stream()
-                        .map(id ->
-                                new Change(
-                                        ChangeKind.LETTER_CODE,
-                                        id,
-                                        null,
-                                        reprinted.contains(id) ? "REPRINTED" : "PRINTED"))
-                        .toList());
+        List<Change> printings = new ArrayList<>();
+        for (UUID id : members) {
+            String step = reprinted.contains(id) ? "REPRINTED" : "PRINTED";
+            printings.add(new Change(ChangeKind.LETTER_CODE, id, null, step));
+        }
+        log.add(spaceId, ChangeLog.Author.person(by, now), printings);
         return new LetterCodesView(
                 codes.entrySet().stream()
                         .map(one ->

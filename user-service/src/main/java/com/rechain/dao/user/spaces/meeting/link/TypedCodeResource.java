@@ -57,16 +57,13 @@ public class TypedCodeResource {
     @Problems("not-found: no letter has this code")
     @Problems("link-closed: the letter was printed again, or the membership has ended")
     public Response redeem(@NotNull @Valid LetterCodeRequest request) {
-        return LetterCode.parse(request.code())
-                .map(links::redeem)
-                .map(ExchangeResponses::of)
-                .orElseGet(() ->
-                        ProblemResponses.of(
-                                PlatformProblem.MALFORMED_REQUEST
-                                        .with("A code has 16 letters and digits.")
-                                        .because(
-                                                "code",
-                                                "form",
-                                                "must have 16 letters and digits")));
+        LetterCode code = LetterCode.parse(request.code()).orElse(null);
+        if (code == null) {
+            return ProblemResponses.of(
+                    PlatformProblem.MALFORMED_REQUEST
+                            .with("A code has 16 letters and digits.")
+                            .because("code", "form", "must have 16 letters and digits"));
+        }
+        return ExchangeResponses.of(links.redeem(code));
     }
 }

@@ -15,7 +15,6 @@ import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
 import com.rechain.dao.user.spaces.imports.addressless.NewMember;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
-import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
@@ -70,9 +69,7 @@ class DeskAdmissions {
         Instant now = ledger.lockExisting(spaceId);
         Invitation invitation =
                 primary.call(c -> InvitationRows.find(c, invitationId))
-                        .filter(found ->
-                                found.spaceId().equals(spaceId)
-                                        && found.invitee().kind() != InvitationKind.LINK)
+                        .filter(found -> found.spaceId().equals(spaceId) && !found.isOpenLink())
                         .orElseThrow(() ->
                                 new ProblemException(
                                         PlatformProblem.NOT_FOUND.with(

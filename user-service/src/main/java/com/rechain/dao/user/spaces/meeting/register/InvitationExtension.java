@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
@@ -48,14 +49,12 @@ class InvitationExtension {
                 Collections.max(List.of(meeting.details().endsAt(), now)).plus(AFTER_THE_END);
         primary.call(
                 Sql.of(EXTEND_FUTURE_INVITATIONS).with(until, meeting.spaceId(), until)::update);
-        primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids).stream()
-                .gather(Gatherers.windowFixed(1_000))
-                .forEach(ids -> {
-                    for (String update : List.of(EXTEND_LINKS, EXTEND_INVITATIONS)) {
-                        primary.call(
-                                Sql.of(update).with(until).add(Sql.marks(ids.size()), ids.toArray())
-                                        ::update);
-                    }
-                });
+        List<UUID> due = primary.call(Sql.of(DUE).with(meeting.spaceId(), now, until)::ids);
+        for (List<UUID> ids : due.stream().gather(Gatherers.windowFixed(1_000)).toList()) {
+            for (String text : List.of(EXTEND_LINKS, EXTEND_INVITATIONS)) {
+                Sql update = Sql.of(text).with(until).add(Sql.marks(ids.size()), ids.toArray());
+                primary.call(update::update);
+            }
+        }
     }
 }

@@ -24,6 +24,8 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -99,19 +101,14 @@ public class RegisterResource {
                         part.items().stream().map(RegisterView.Entry::id).toList());
         boolean printsLetters = guard.leads(meeting);
         Map<UUID, LetterCodes.Issued> issued = codes.issued(meetingId);
+        List<RegisterView.Entry> items = new ArrayList<>();
+        for (RegisterView.Entry one : part.items()) {
+            MemberDetails own = detailsByPerson.getOrDefault(one.id(), MemberDetails.NONE);
+            items.add(one.with(issued.get(one.id()), own, printsLetters));
+        }
+        String next = part.next() == null ? null : Cursor.encode(part.next());
         return NoStoreResponses.ok(
-                new RegisterView(
-                        part.items().stream()
-                                .map(one ->
-                                        one.with(
-                                                issued.get(one.id()),
-                                                detailsByPerson.getOrDefault(
-                                                        one.id(), MemberDetails.NONE),
-                                                printsLetters))
-                                .toList(),
-                        part.next() == null ? null : Cursor.encode(part.next()),
-                        part.weightDecimals(),
-                        part.weightUnit()));
+                new RegisterView(items, next, part.weightDecimals(), part.weightUnit()));
     }
 
     @POST

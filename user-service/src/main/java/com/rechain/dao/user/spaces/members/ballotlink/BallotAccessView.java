@@ -23,7 +23,7 @@ public record BallotAccessView(
             @Schema(examples = "Ada Lovelace") String displayName,
             @Schema(examples = "en-GB") @Nullable String locale) {}
 
-    /** The space that votes. */
+    /** The space in which the vote or meeting takes place. */
     @Schema(name = "LinkSpace")
     public record VoterSpace(
             @Schema(examples = "Friends of Analytical Engines") String name,

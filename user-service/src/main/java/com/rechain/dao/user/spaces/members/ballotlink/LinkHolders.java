@@ -40,7 +40,7 @@ public class LinkHolders {
     /** The result of checking a link. */
     public sealed interface Check permits Valid, ExchangeOutcome.Refusal {}
 
-    /** A link that works. */
+    /** A personal link that is still valid, with its member and space. */
     public record Valid(UUID linkId, Holder holder, SpaceView space) implements Check {
 
         public BallotAccessView.Voter voter() {

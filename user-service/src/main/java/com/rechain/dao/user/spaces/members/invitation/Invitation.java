@@ -2,6 +2,7 @@ package com.rechain.dao.user.spaces.members.invitation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,12 @@ public record Invitation(
 
     /** Whether it offers the same role and weight as {@code other}. */
     public boolean offersTheSameAs(Offer other) {
-        return offer.equalsExceptMessage(other);
+        return offer.role() == other.role() && Objects.equals(offer.weight(), other.weight());
+    }
+
+    /** Whether it is a link that anyone can use, and not for one person. */
+    public boolean isOpenLink() {
+        return invitee.kind() == InvitationKind.LINK;
     }
 
     /** Whether it was last sent after {@code other}. */

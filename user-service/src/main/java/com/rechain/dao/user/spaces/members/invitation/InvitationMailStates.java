@@ -1,6 +1,5 @@
 package com.rechain.dao.user.spaces.members.invitation;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,11 +36,8 @@ public class InvitationMailStates {
      */
     public void report(String state, List<UUID> linkIds) {
         Instant now = clock.instant();
-        List<UUID> invitations =
-                primary.call(c ->
-                        Sql.of(INVITATIONS)
-                                .add(Sql.marks(linkIds.size()), linkIds.toArray())
-                                .list(c, row -> Columns.id(row, 1)));
+        Sql select = Sql.of(INVITATIONS).add(Sql.marks(linkIds.size()), linkIds.toArray());
+        List<UUID> invitations = primary.call(select::ids);
         if (!invitations.isEmpty()) {
             store(state, now, invitations);
         }
@@ -53,10 +49,7 @@ public class InvitationMailStates {
     }
 
     private void store(String state, Instant sentUntil, List<UUID> ids) {
-        primary.call(c ->
-                Sql.of(STORE)
-                        .with(state, sentUntil)
-                        .add(Sql.marks(ids.size()), ids.toArray())
-                        .update(c));
+        Sql update = Sql.of(STORE).with(state, sentUntil);
+        primary.call(update.add(Sql.marks(ids.size()), ids.toArray())::update);
     }
 }

@@ -128,13 +128,7 @@ public class InvitationMails implements InvitationResender {
     /** Mails a link to a person who was invited by email address. */
     void send(Invitation invitation, String address) {
         Facts facts = facts(invitation, address);
-        links.createForAddress(
-                LinkKind.ACCEPT_INVITATION,
-                address,
-                invitation.id(),
-                timeLeft(invitation),
-                facts.locale(),
-                facts.words());
+        mailNewLink(invitation, address, timeLeft(invitation), facts);
     }
 
     @Override
@@ -158,18 +152,23 @@ public class InvitationMails implements InvitationResender {
     /** Mails a new link, because a membership stays reserved after its invitation expires. */
     private void offerKeptMembership(EmailAddress address) {
         Sql keeping = Sql.of(RESERVING_INVITATION).with(address.mailbox(), address.key());
-        primary.call(c -> keeping.first(c, InvitationRows::invitation))
-                .ifPresent(invitation -> {
-                    Facts facts = factsForRequestedMail(invitation, address);
-                    String to = ((Invitee.Address) invitation.invitee()).text();
-                    links.createForAddress(
-                            LinkKind.ACCEPT_INVITATION,
-                            to,
-                            invitation.id(),
-                            REQUESTED_LINK_LIFETIME,
-                            facts.locale(),
-                            facts.words());
-                });
+        Invitation invitation =
+                primary.call(c -> keeping.first(c, InvitationRows::invitation)).orElse(null);
+        if (invitation != null) {
+            Facts facts = factsForRequestedMail(invitation, address);
+            String to = ((Invitee.Address) invitation.invitee()).text();
+            mailNewLink(invitation, to, REQUESTED_LINK_LIFETIME, facts);
+        }
+    }
+
+    private void mailNewLink(Invitation invitation, String to, Duration lifetime, Facts facts) {
+        links.createForAddress(
+                LinkKind.ACCEPT_INVITATION,
+                to,
+                invitation.id(),
+                lifetime,
+                facts.locale(),
+                facts.words());
     }
 
     private Facts factsForRequestedMail(Invitation invitation, EmailAddress address) {

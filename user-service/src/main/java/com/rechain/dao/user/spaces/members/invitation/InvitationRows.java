@@ -126,7 +126,6 @@ public final class InvitationRows {
                 .update(connection);
     }
 
-    /** Increments the use count of an open link. */
     public static int countUse(Connection connection, UUID id) throws SQLException {
         return Sql.of("UPDATE invitation SET uses = uses + 1 WHERE id = ?")
                 .with(id)

@@ -69,33 +69,23 @@ public class InvitationViews {
 
     private SqlFunction<ResultSet, InvitationView> rowMapper() {
         Instant now = clock.instant();
-        return row ->
-                view(
-                        InvitationRows.invitation(row),
-                        now,
-                        row.getString("handle"),
-                        row.getString("display_name"),
-                        MailProblem.of(row.getString("mail_state")),
-                        row.getString("end_reason"));
+        return row -> view(row, now);
     }
 
-    private InvitationView view(
-            Invitation invitation,
-            Instant now,
-            @Nullable String handle,
-            @Nullable String displayName,
-            @Nullable MailProblem mailProblem,
-            @Nullable String endReason) {
+    private InvitationView view(ResultSet row, Instant now) throws SQLException {
+        Invitation invitation = InvitationRows.invitation(row);
         Invitee invitee = invitation.invitee();
+        MailProblem mailProblem = MailProblem.of(row.getString("mail_state"));
+        String endReason = row.getString("end_reason");
         return new InvitationView(
                 invitation.id(),
                 invitation.spaceId(),
                 invitee.kind(),
                 invitee instanceof Invitee.Account(UUID id) ? id : null,
-                handle,
-                displayName,
+                row.getString("handle"),
+                row.getString("display_name"),
                 invitee instanceof Invitee.Address address ? address.text() : null,
-                invitee instanceof Invitee.LinkHolder ? links.token(invitation.id()) : null,
+                invitation.isOpenLink() ? links.token(invitation.id()) : null,
                 invitation.offer().role(),
                 invitation.offer().weight(),
                 invitation.offer().message(),

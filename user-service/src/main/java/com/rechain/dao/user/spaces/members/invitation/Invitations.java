@@ -125,7 +125,7 @@ public class Invitations implements AccountClosingStep {
         revokeLinks(invitation);
         Duration before = Duration.between(invitation.sentAt(), invitation.expiresAt());
         Duration validFor =
-                invitation.invitee().kind() == InvitationKind.LINK
+                invitation.isOpenLink()
                         ? before
                         : lifetimeCoveringMeetings(invitation.spaceId(), before);
         Invitation again = invitation.sentAgain(clock.instant(), validFor);
@@ -203,7 +203,7 @@ public class Invitations implements AccountClosingStep {
     }
 
     private void revokeLinks(Invitation invitation) {
-        if (invitation.invitee().kind() != InvitationKind.LINK) {
+        if (!invitation.isOpenLink()) {
             links.revokeBySubject(List.of(invitation.id()));
         }
     }

@@ -3,7 +3,6 @@ package com.rechain.dao.user.spaces.members.invitation;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.core.weight.Weight;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,6 @@ public record Offer(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String locale) {
 
-    /** An offer without a name and a language. */
     public Offer(SpaceRole role, @Nullable Weight weight, String message) {
         this(role, weight, message, null, null);
     }
@@ -30,10 +28,5 @@ public record Offer(
     /** The offer to store. Keeps name and language only for invitations by email address. */
     Offer to(Invitee invitee) {
         return invitee instanceof Invitee.Address ? this : new Offer(role, weight, message);
-    }
-
-    /** Whether both have the same role and weight. */
-    boolean equalsExceptMessage(Offer other) {
-        return role == other.role && Objects.equals(weight, other.weight);
     }
 }

@@ -35,7 +35,7 @@ public class OpenLinks {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
-    /** The id of the invitation with this token; empty if the token is not authentic. */
+    /** The id of the invitation with this link token; empty if its HMAC is wrong. */
     public Optional<UUID> read(String token) {
         if (!FORM.matcher(token).matches()) {
             return Optional.empty();

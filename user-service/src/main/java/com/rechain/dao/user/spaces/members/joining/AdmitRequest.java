@@ -15,15 +15,13 @@ public record AdmitRequest(
                         pattern = Weight.FORM,
                         description =
                                 "By default 1; 0 in a space with joinWithoutWeight, and for a person who had 0 before or was removed")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String weight) {
     SpaceRole givenRole() {
         return role == null ? SpaceRole.MEMBER : role;
     }
 
     @Nullable Weight givenWeight() {
-        return weight == null ? null : Weight.parse(weight).orElseThrow();
+        return Weight.ofValidated(weight);
     }
 }

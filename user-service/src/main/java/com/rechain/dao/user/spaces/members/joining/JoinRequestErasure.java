@@ -17,7 +17,7 @@ class JoinRequestErasure implements AccountClosingStep {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(c ->
-                Sql.of("DELETE FROM join_request WHERE account_id = ?").with(accountId).update(c));
+        Sql delete = Sql.of("DELETE FROM join_request WHERE account_id = ?").with(accountId);
+        primary.call(delete::update);
     }
 }

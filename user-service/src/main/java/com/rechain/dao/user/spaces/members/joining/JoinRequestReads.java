@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads the pending join requests of a space from the replica. */
 @ApplicationScoped
 class JoinRequestReads {
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
 
     private final ReplicaReads reads;
 
@@ -21,7 +20,7 @@ class JoinRequestReads {
 
     /** A page of the pending requests, oldest first. */
     Page<JoinRequestView> list(UUID spaceId, int limit, @Nullable String cursor) {
-        UUID after = cursor == null ? BEFORE_ALL : Cursor.decode(cursor, 1).uuid(0);
+        UUID after = Cursor.after(cursor);
         List<JoinRequestRows.Row> rows =
                 reads.read(c -> JoinRequestRows.list(c, spaceId, after, limit + 1));
         return Page.of(rows, limit, row -> Cursor.encode(row.id())).map(JoinRequestRows.Row::view);

@@ -190,7 +190,6 @@ class JoinRequestService {
         return primary.call(c -> JoinRequestRows.find(c, spaceId, accountId));
     }
 
-    /** Whether the person's last request has ended in this way. */
     private boolean hasEndedAs(UUID spaceId, UUID accountId, JoinRequestState state) {
         return primary.call(c -> JoinRequestRows.state(c, spaceId, accountId))
                 .filter(state::equals)

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -22,10 +23,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class InternalMemberResource {
-    private final MembershipService memberships;
+    private final Roster roster;
 
-    InternalMemberResource(MembershipService memberships) {
-        this.memberships = memberships;
+    InternalMemberResource(Roster roster) {
+        this.roster = roster;
     }
 
     /** The fields of a member that other services need. */
@@ -34,8 +35,7 @@ public class InternalMemberResource {
     @GET
     @Operation(hidden = true)
     public Response member(@PathParam("spaceId") UUID spaceId, @PathParam("userId") UUID userId) {
-        return memberships
-                .find(spaceId, userId)
+        return roster.member(spaceId, userId)
                 .map(member ->
                         new MemberSummary(
                                 member.userId(), member.role(), member.weight(), member.joinedAt()))

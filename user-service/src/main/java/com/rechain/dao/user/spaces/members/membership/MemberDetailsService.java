@@ -9,7 +9,6 @@ import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
-import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -67,7 +66,7 @@ class MemberDetailsService {
                         .filter(one ->
                                 one.spaceId().equals(spaceId)
                                         && one.state() == InvitationState.PENDING
-                                        && one.invitee().kind() != InvitationKind.LINK)
+                                        && !one.isOpenLink())
                         .isEmpty()) {
             throw new ProblemException(
                     PlatformProblem.NOT_FOUND.with(

@@ -27,7 +27,6 @@ import com.rechain.dao.user.spaces.members.membership.PutMemberOutcome.UnknownAc
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -171,23 +170,13 @@ public class MembershipService {
         return new Changed(view(space.id(), accountId));
     }
 
-    /** The active member with this account id, as the primary has it now. */
-    public Optional<MemberView> find(UUID spaceId, UUID accountId) {
-        return roster.member(spaceId, accountId);
-    }
-
-    /** The current role of an account in a space; empty if it is not a member. */
-    public Optional<SpaceRole> role(UUID spaceId, UUID accountId) {
-        return roster.role(spaceId, accountId);
-    }
-
     private boolean mayPut(
             SpaceView space,
             UUID editorId,
             UUID accountId,
             @Nullable Membership present,
             SpaceRole newRole) {
-        SpaceRole editor = role(space.id(), editorId).orElse(null);
+        SpaceRole editor = roster.role(space.id(), editorId).orElse(null);
         // Only owners may change themselves. An admin cannot change admins anyway.
         return editor != null
                 && editor.mayChange(present == null ? null : present.role(), newRole)
@@ -206,7 +195,7 @@ public class MembershipService {
     }
 
     private MemberView view(UUID spaceId, UUID accountId) {
-        return find(spaceId, accountId)
+        return roster.member(spaceId, accountId)
                 .orElseThrow(() ->
                         new IllegalStateException("the member that was just written is missing"));
     }

@@ -17,11 +17,9 @@ public record PutMemberRequest(
                         examples = "250",
                         pattern = Weight.FORM,
                         description = "A whole number of up to 38 digits")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String weight) {
     MemberChange change() {
-        return new MemberChange(role, weight == null ? null : Weight.parse(weight).orElseThrow());
+        return new MemberChange(role, Weight.ofValidated(weight));
     }
 }

@@ -81,9 +81,7 @@ class Standings {
         Object[] spaces = ids(people, AccountInSpace::spaceId);
         Set<UUID> visible =
                 Set.copyOf(
-                        Sql.of(NOT_PRIVATE)
-                                .add(Sql.marks(spaces.length), spaces)
-                                .list(connection, row -> Columns.id(row, 1)));
+                        Sql.of(NOT_PRIVATE).add(Sql.marks(spaces.length), spaces).ids(connection));
         Sql requests = Sql.of(REQUESTS).where(OPEN_REQUEST);
         Sql invitations =
                 Sql.of(INVITATIONS).where("state = 'PENDING' AND expires_at > ?", clock.instant());

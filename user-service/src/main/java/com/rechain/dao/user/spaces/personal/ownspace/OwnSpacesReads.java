@@ -14,6 +14,7 @@ import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.governance.settings.SettingsReads;
+import com.rechain.dao.user.spaces.governance.settings.SettingsView;
 import com.rechain.dao.user.spaces.personal.ownspace.SpaceOverview.OwnMembership;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -74,21 +75,18 @@ class OwnSpacesReads {
 
     /** Reads the overview of any space, even a private one. The caller checks access. */
     Versioned<Optional<SpaceOverview>> withoutMembership(UUID id, long minVersion) {
-        return reads.read(
-                minVersion,
-                c -> {
-                    Optional<SpaceView> space = Sql.of(SPACE).with(id).first(c, SpaceReads::view);
-                    return space.isEmpty()
-                            ? Optional.empty()
-                            : Optional.of(
-                                    new SpaceOverview(
-                                            space.get(),
-                                            SettingsReads.latest(c, id),
-                                            kinds.policy(space.get().kind()).listsAdmins()
-                                                    ? RoleReads.admins(c, id)
-                                                    : null,
-                                            null));
-                });
+        return reads.read(minVersion, c -> overview(c, id));
+    }
+
+    private Optional<SpaceOverview> overview(Connection connection, UUID id) throws SQLException {
+        SpaceView space = Sql.of(SPACE).with(id).first(connection, SpaceReads::view).orElse(null);
+        if (space == null) {
+            return Optional.empty();
+        }
+        SettingsView settings = SettingsReads.latest(connection, id);
+        List<UUID> admins =
+                kinds.policy(space.kind()).listsAdmins() ? RoleReads.admins(connection, id) : null;
+        return Optional.of(new SpaceOverview(space, settings, admins, null));
     }
 
     Versioned<Optional<OwnMembership>> membership(UUID spaceId, UUID accountId, long minVersion) {

@@ -166,14 +166,13 @@ class SpaceOverviews {
 
     private Versioned<Optional<Shared>> load(UUID id, long minVersion) {
         Versioned<Optional<SpaceOverview>> found = reads.withoutMembership(id, minVersion);
-        return new Versioned<>(
-                found.version(),
-                found.value()
-                        .map(overview -> {
-                            byte[] whole = json.write(overview);
-                            return new Shared(
-                                    overview.space().visibility() == Visibility.PRIVATE,
-                                    Arrays.copyOf(whole, whole.length - "null}".length()));
-                        }));
+        return new Versioned<>(found.version(), found.value().map(this::sharedPart));
+    }
+
+    private Shared sharedPart(SpaceOverview overview) {
+        byte[] whole = json.write(overview);
+        return new Shared(
+                overview.space().visibility() == Visibility.PRIVATE,
+                Arrays.copyOf(whole, whole.length - "null}".length()));
     }
 }

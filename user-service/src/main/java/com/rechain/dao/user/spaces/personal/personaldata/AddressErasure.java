@@ -1,6 +1,5 @@
 package com.rechain.dao.user.spaces.personal.personaldata;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
@@ -57,8 +56,7 @@ class AddressErasure implements AccountClosingStep {
     private int forget(Connection connection, EmailAddress address) throws SQLException {
         Instant now = clock.instant();
         String mailbox = address.mailbox();
-        List<UUID> invitations =
-                Sql.of(INVITATIONS).with(mailbox).list(connection, row -> Columns.id(row, "id"));
+        List<UUID> invitations = Sql.of(INVITATIONS).with(mailbox).ids(connection);
         for (UUID invitation : invitations) {
             Sql.of(FORGET_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
         }

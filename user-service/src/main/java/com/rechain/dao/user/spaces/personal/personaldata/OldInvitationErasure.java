@@ -54,8 +54,7 @@ class OldInvitationErasure {
     }
 
     private int forget(Instant until) {
-        return primary.call(connection ->
-                Sql.of(FORGET).with(until.minus(SCAN_WINDOW), until).update(connection));
+        return primary.call(Sql.of(FORGET).with(until.minus(SCAN_WINDOW), until)::update);
     }
 
     private int forgetDetails(Instant until) {

@@ -58,23 +58,11 @@ class DelegationRepository {
             List<Share> delegates,
             @Nullable Instant expiresAt) {
         String text = scope.scope().text();
+        Object[] key = {delegator.spaceId(), delegator.accountId(), text, delegator.effectiveAt()};
         primary.call(c -> {
-            Sql.of(SET)
-                    .with(delegator.spaceId())
-                    .with(delegator.accountId())
-                    .with(text)
-                    .with(delegator.effectiveAt())
-                    .with(expiresAt)
-                    .update(c);
+            Sql.of(SET).with(key).with(expiresAt).update(c);
             for (Share share : delegates) {
-                Sql.of(PART)
-                        .with(delegator.spaceId())
-                        .with(delegator.accountId())
-                        .with(text)
-                        .with(delegator.effectiveAt())
-                        .with(share.delegateId())
-                        .with(share.basisPoints())
-                        .update(c);
+                Sql.of(PART).with(key).with(share.delegateId(), share.basisPoints()).update(c);
             }
             return delegates.size();
         });

@@ -4,7 +4,6 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.shared.web.Instants;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -99,7 +98,7 @@ public class DelegationResource {
             case Delegated(DelegationsView all) -> Response.ok(all).build();
             case UnknownSpace() -> unknownSpace();
             case NotAMember() ->
-                    problem(
+                    ProblemResponses.of(
                             PlatformProblem.FORBIDDEN.with(
                                     "Only members of the space can delegate."));
             case ToOneself() ->
@@ -110,13 +109,13 @@ public class DelegationResource {
             case ExpiryPassed(Instant _) ->
                     malformed("expiresAt", "future", "must be in the future");
             case DelegatesNotMembers(List<UUID> notMembers) ->
-                    problem(
+                    ProblemResponses.of(
                             UserProblem.DELEGATE_NOT_A_MEMBER
                                     .with(
                                             "Delegates must be members of the space. delegateIds lists those who are not.")
                                     .and("delegateIds", notMembers));
             case TooManyScopes(int max) ->
-                    problem(
+                    ProblemResponses.of(
                             UserProblem.TOO_MANY_DELEGATIONS.with(
                                     "You can have delegations for at most "
                                             + max
@@ -142,17 +141,13 @@ public class DelegationResource {
     }
 
     private static Response malformed(String field, String rule, String message) {
-        return problem(
+        return ProblemResponses.of(
                 PlatformProblem.MALFORMED_REQUEST
                         .with(field + " " + message + ".")
                         .because(field, rule, message));
     }
 
     private static Response unknownSpace() {
-        return problem(NotFound.space());
-    }
-
-    private static Response problem(Problem problem) {
-        return ProblemResponses.of(problem);
+        return ProblemResponses.of(NotFound.space());
     }
 }

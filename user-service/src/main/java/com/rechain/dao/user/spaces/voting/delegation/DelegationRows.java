@@ -72,7 +72,7 @@ public final class DelegationRows {
     /** The delegations from one member, for all scopes. */
     public static List<LiveDelegation> givenBy(
             Connection connection, UUID spaceId, UUID delegatorId, Instant at) throws SQLException {
-        Sql sql = Sql.of(GIVEN_BY).with(at).with(spaceId).with(at).with(delegatorId);
+        Sql sql = Sql.of(GIVEN_BY).with(at, spaceId, at, delegatorId);
         return live(connection, sql, spaceId, at);
     }
 
@@ -83,7 +83,7 @@ public final class DelegationRows {
     public static List<LiveDelegation> byDelegatorsOf(
             Connection connection, UUID spaceId, UUID delegateId, Occasion occasion, Instant at)
             throws SQLException {
-        Sql sql = within(RECEIVED_BY, spaceId, occasion, at).with(spaceId).with(delegateId);
+        Sql sql = within(RECEIVED_BY, spaceId, occasion, at).with(spaceId, delegateId);
         return live(connection, sql, spaceId, at);
     }
 
@@ -99,7 +99,7 @@ public final class DelegationRows {
             UUID after,
             UUID last)
             throws SQLException {
-        Sql sql = within(BETWEEN, spaceId, occasion, at).with(after).with(last);
+        Sql sql = within(BETWEEN, spaceId, occasion, at).with(after, last);
         return live(connection, sql, spaceId, at);
     }
 
@@ -110,25 +110,21 @@ public final class DelegationRows {
     public static List<LiveDelegation> allBetween(
             Connection connection, UUID spaceId, Instant at, UUID after, UUID last)
             throws SQLException {
-        Sql sql = Sql.of(ALL_BETWEEN).with(at).with(spaceId).with(at).with(after).with(last);
+        Sql sql = Sql.of(ALL_BETWEEN).with(at, spaceId, at, after, last);
         return live(connection, sql, spaceId, at);
     }
 
     /** Up to {@code limit} members who have ever delegated in a space, by id. */
     public static List<UUID> delegators(Connection connection, UUID spaceId, UUID after, int limit)
             throws SQLException {
-        return Sql.of(DELEGATORS)
-                .with(spaceId)
-                .with(after)
-                .with(limit)
-                .list(connection, row -> Columns.id(row, "delegator_id"));
+        return Sql.of(DELEGATORS).with(spaceId, after, limit).ids(connection);
     }
 
     private static Sql within(
             String conditionTemplate, UUID spaceId, Occasion occasion, Instant at) {
         List<Scope> scopes = occasion.scopes();
         String query = LIVE.formatted(conditionTemplate.formatted(placeholders(scopes))) + ORDER;
-        Sql sql = Sql.of(query).with(at).with(spaceId).with(at);
+        Sql sql = Sql.of(query).with(at, spaceId, at);
         scopes.forEach(scope -> sql.with(scope.text()));
         return sql;
     }
@@ -139,11 +135,7 @@ public final class DelegationRows {
 
     private static List<LiveDelegation> live(
             Connection connection, Sql sql, UUID spaceId, Instant at) throws SQLException {
-        return sql.with(spaceId)
-                .with(at)
-                .with(at)
-                .with(at)
-                .list(connection, DelegationRows::delegation);
+        return sql.with(spaceId, at, at, at).list(connection, DelegationRows::delegation);
     }
 
     private static LiveDelegation delegation(ResultSet row) throws SQLException {

@@ -2,11 +2,11 @@ package com.rechain.dao.user.spaces.voting.delegation;
 
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
+import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
-import com.rechain.dao.user.spaces.members.membership.MembershipService;
 import com.rechain.dao.user.spaces.voting.delegation.DelegationRepository.Delegator;
 import com.rechain.dao.user.spaces.voting.delegation.PutDelegationsOutcome.Delegated;
 import com.rechain.dao.user.spaces.voting.delegation.PutDelegationsOutcome.DelegatesNotMembers;
@@ -32,19 +32,19 @@ public class DelegationService {
     private static final int MAX_SCOPES = 100;
 
     private final SpaceService spaces;
-    private final MembershipService memberships;
+    private final Roster roster;
     private final DelegationRepository delegations;
     private final WeightLedger ledger;
     private final SpaceKinds kinds;
 
     DelegationService(
             SpaceService spaces,
-            MembershipService memberships,
+            Roster roster,
             DelegationRepository delegations,
             WeightLedger ledger,
             SpaceKinds kinds) {
         this.spaces = spaces;
-        this.memberships = memberships;
+        this.roster = roster;
         this.delegations = delegations;
         this.ledger = ledger;
         this.kinds = kinds;
@@ -122,6 +122,6 @@ public class DelegationService {
     }
 
     private boolean isNotAMember(UUID spaceId, UUID accountId) {
-        return memberships.role(spaceId, accountId).isEmpty();
+        return roster.role(spaceId, accountId).isEmpty();
     }
 }

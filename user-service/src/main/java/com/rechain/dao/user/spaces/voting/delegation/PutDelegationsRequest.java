@@ -36,7 +36,6 @@ public record PutDelegationsRequest(
                     @Max(10_000)
                     Integer basisPoints) {}
 
-    /** Whether each delegate is named once. */
     @AssertTrue(message = "must not name a delegate twice")
     @Schema(hidden = true)
     boolean isDistinct() {
@@ -44,7 +43,6 @@ public record PutDelegationsRequest(
         return !complete() || delegates.stream().allMatch(share -> seen.add(share.delegateId()));
     }
 
-    /** Whether the shares add up to at most 100%. */
     @AssertTrue(message = "must not delegate more than 10000 basis points in total")
     @Schema(hidden = true)
     boolean isAtMostTheWhole() {

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -93,38 +94,23 @@ public class ElectorateService {
     /** A lower bound of the total weight. Sums only the first 10,000 accounts, to stay fast. */
     public BigInteger leastTotal(UUID spaceId) {
         return page(spaceId, clock.instant(), Ids.BEFORE_ALL, 10_000).entries().stream()
-                .map(entry -> new BigInteger(entry.weight().toString()))
+                .map(entry -> entry.weight().value())
                 .reduce(BigInteger.ZERO, BigInteger::add);
     }
 
     private ElectorateView page(UUID spaceId, Instant at, UUID after, int limit) {
-        List<Entry> scanned =
-                primary.call(c ->
-                        Sql.of(PAGE)
-                                .with(spaceId)
-                                .with(after)
-                                .with(at)
-                                .with(limit)
-                                .with(spaceId)
-                                .list(c, ElectorateService::entry));
+        Sql page = Sql.of(PAGE).with(spaceId, after, at, limit, spaceId);
+        List<Entry> scanned = primary.call(c -> page.list(c, ElectorateService::entry));
         List<Entry> voters = scanned.stream().filter(entry -> !entry.weight().isZero()).toList();
         UUID next = scanned.size() < limit ? null : scanned.getLast().userId();
-        return primary.call(c ->
-                        Sql.of(SCALE_AND_DELEGATIONS)
-                                .with(at, spaceId)
-                                .first(
-                                        c,
-                                        row -> {
-                                            WeightScale scale = WeightScale.read(row);
-                                            return new ElectorateView(
-                                                    at,
-                                                    voters,
-                                                    next,
-                                                    scale.decimals(),
-                                                    scale.unit(),
-                                                    row.getBoolean(3));
-                                        }))
-                .orElseThrow();
+        SqlFunction<ResultSet, ElectorateView> view =
+                row -> {
+                    WeightScale scale = WeightScale.read(row);
+                    return new ElectorateView(
+                            at, voters, next, scale.decimals(), scale.unit(), row.getBoolean(3));
+                };
+        Sql details = Sql.of(SCALE_AND_DELEGATIONS).with(at, spaceId);
+        return primary.call(c -> details.first(c, view)).orElseThrow();
     }
 
     private static Entry entry(ResultSet row) throws SQLException {

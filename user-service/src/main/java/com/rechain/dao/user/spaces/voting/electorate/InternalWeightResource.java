@@ -37,7 +37,7 @@ public class InternalWeightResource {
         this.spaces = spaces;
     }
 
-    /** A weight. It is 0 if the account was not a member. */
+    /** An account's voting weight; 0 if it was not a member. */
     public record WeightResponse(Weight weight) {}
 
     @GET

@@ -38,7 +38,6 @@ class NameReads {
         this.reads = reads;
     }
 
-    /** The name of an account or an invitation. */
     record Name(UUID id, String name) {}
 
     /** Leaves out closed accounts, and invitations without a name. */

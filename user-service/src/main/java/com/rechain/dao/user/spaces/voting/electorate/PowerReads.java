@@ -33,53 +33,32 @@ public class PowerReads implements VotingPower {
 
     @Override
     public PowerView power(SpaceView space, Query query, boolean explain) {
-        return explain ? explained(query) : plain(query);
+        return reads.read(c -> read(c, query, explain));
     }
 
-    private PowerView plain(Query query) {
-        return reads.read(c ->
-                new PowerView(
-                        query.spaceId(),
-                        query.accountId(),
-                        query.at(),
-                        weight(checkpoint(c, query)),
-                        decimals(c, query),
-                        null,
-                        null,
-                        null));
-    }
-
-    private PowerView explained(Query query) {
-        return reads.read(c -> {
-            Optional<Checkpoint> checkpoint = checkpoint(c, query);
-            return new PowerView(
-                    query.spaceId(),
-                    query.accountId(),
-                    query.at(),
-                    weight(checkpoint),
-                    decimals(c, query),
-                    sources(checkpoint),
-                    zeroReason(checkpoint),
-                    DelegatedPower.of(
-                            weight(checkpoint),
-                            DelegationExplanation.given(c, query),
-                            DelegationExplanation.received(c, query)));
-        });
-    }
-
-    private static Optional<Checkpoint> checkpoint(Connection connection, Query query)
+    private static PowerView read(Connection connection, Query query, boolean explain)
             throws SQLException {
-        return WeightLedger.at(connection, query.spaceId(), query.accountId(), query.at());
-    }
-
-    private static @Nullable Integer decimals(Connection connection, Query query)
-            throws SQLException {
+        Optional<Checkpoint> checkpoint =
+                WeightLedger.at(connection, query.spaceId(), query.accountId(), query.at());
+        Weight weight = checkpoint.map(Checkpoint::weight).orElse(Weight.ZERO);
         int decimals = WeightScaleRows.at(connection, query.spaceId(), query.at()).decimals();
-        return decimals == 0 ? null : decimals;
+        return new PowerView(
+                query.spaceId(),
+                query.accountId(),
+                query.at(),
+                weight,
+                decimals == 0 ? null : decimals,
+                explain ? sources(checkpoint) : null,
+                explain ? zeroReason(checkpoint) : null,
+                explain ? delegated(connection, query, weight) : null);
     }
 
-    private static Weight weight(Optional<Checkpoint> checkpoint) {
-        return checkpoint.map(Checkpoint::weight).orElse(Weight.ZERO);
+    private static DelegatedPower delegated(Connection connection, Query query, Weight own)
+            throws SQLException {
+        return DelegatedPower.of(
+                own,
+                DelegationExplanation.given(connection, query),
+                DelegationExplanation.received(connection, query));
     }
 
     private static List<Source> sources(Optional<Checkpoint> checkpoint) {

@@ -6,12 +6,12 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.limit.SpaceTerms;
+import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.governance.settings.ScaledSettings;
 import com.rechain.dao.user.spaces.governance.settings.SettingsOutcome;
 import com.rechain.dao.user.spaces.governance.settings.SettingsService;
 import com.rechain.dao.user.spaces.governance.settings.SettingsView;
-import com.rechain.dao.user.spaces.members.membership.MembershipService;
 import com.rechain.dao.user.spaces.voting.publishing.PublishingFacts.RefusedChange;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -27,19 +27,19 @@ public class PublishingService {
     private static final String NO_THRESHOLD = "0";
 
     private final SettingsService settings;
-    private final MembershipService memberships;
+    private final Roster roster;
     private final SpaceLimits limits;
     private final Primary primary;
     private final List<PublishingWeights> weightsByKind;
 
     PublishingService(
             SettingsService settings,
-            MembershipService memberships,
+            Roster roster,
             SpaceLimits limits,
             Primary primary,
             @All List<PublishingWeights> weightsByKind) {
         this.settings = settings;
-        this.memberships = memberships;
+        this.roster = roster;
         this.limits = limits;
         this.primary = primary;
         this.weightsByKind = weightsByKind;
@@ -76,7 +76,7 @@ public class PublishingService {
         boolean isSecret = Boolean.TRUE.equals(question.secret());
         PublishingWeights weights = present.settings().kind().select(weightsByKind);
         boolean needsWeight = !present.settings().proposing().threshold().equals(NO_THRESHOLD);
-        SpaceRole role = memberships.role(spaceId, question.userId()).orElse(null);
+        SpaceRole role = roster.role(spaceId, question.userId()).orElse(null);
         return new PublishingFacts(
                 role,
                 needsWeight ? weights.authorWeight(present, role, question) : null,

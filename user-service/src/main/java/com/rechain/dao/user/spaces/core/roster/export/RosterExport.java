@@ -7,6 +7,8 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.roster.export.RosterView.Entry;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -29,17 +31,13 @@ class RosterExport {
 
     /** Returns up to {@code limit} entries with ids above {@code after}. */
     RosterView page(UUID spaceId, @Nullable UUID after, int limit) {
-        List<Entry> entries =
-                primary.call(connection ->
-                        Sql.of(PAGE)
-                                .with(spaceId, after == null ? Ids.BEFORE_ALL : after, limit)
-                                .list(
-                                        connection,
-                                        row ->
-                                                new Entry(
-                                                        Columns.id(row, 1),
-                                                        SpaceRole.valueOf(row.getString(2)),
-                                                        row.getBoolean(3))));
+        Sql select = Sql.of(PAGE).with(spaceId, after == null ? Ids.BEFORE_ALL : after, limit);
+        List<Entry> entries = primary.call(c -> select.list(c, RosterExport::entry));
         return new RosterView(entries, entries.size() < limit ? null : entries.getLast().userId());
+    }
+
+    private static Entry entry(ResultSet row) throws SQLException {
+        return new Entry(
+                Columns.id(row, 1), SpaceRole.valueOf(row.getString(2)), row.getBoolean(3));
     }
 }

@@ -22,9 +22,7 @@ public record TokenRequest(
                         examples = "0",
                         description =
                                 "The least weight that votes, with the token's weightDecimals")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String minimum,
         @Schema(
                         description =
@@ -37,7 +35,5 @@ public record TokenRequest(
                         examples = "1000",
                         description =
                                 "The weight that a follower needs to publish, with the token's weightDecimals. By default 1")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String proposalThreshold) {}

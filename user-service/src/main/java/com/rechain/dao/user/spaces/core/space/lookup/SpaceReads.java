@@ -86,15 +86,11 @@ public class SpaceReads {
             case SpaceKey.ById(UUID id) ->
                     reads.read(
                             minVersion,
-                            c -> Sql.of(BY_ID).with(id).with(viewer).first(c, SpaceReads::view));
+                            c -> Sql.of(BY_ID).with(id, viewer).first(c, SpaceReads::view));
             case SpaceKey.BySlug(String slug) ->
                     reads.read(
                             minVersion,
-                            c ->
-                                    Sql.of(BY_SLUG)
-                                            .with(slug)
-                                            .with(viewer)
-                                            .first(c, SpaceReads::view));
+                            c -> Sql.of(BY_SLUG).with(slug, viewer).first(c, SpaceReads::view));
             case SpaceKey.Invalid() -> new Versioned<>(0, Optional.empty());
         };
     }

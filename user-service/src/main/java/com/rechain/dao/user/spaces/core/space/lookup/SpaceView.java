@@ -74,7 +74,6 @@ public record SpaceView(
         return SpaceKinds.of(token);
     }
 
-    /** The decimals and the unit of its weights. */
     public WeightScale scale() {
         return new WeightScale(weightDecimals, weightUnit);
     }

@@ -34,8 +34,8 @@ public final class CanonicalSettings {
         return UncheckedJson.text(JSON, ordered(settings));
     }
 
-    public static String hash(String canonical) {
-        return Sha256.hex(canonical);
+    public static String hash(Settings settings) {
+        return Sha256.hex(text(settings));
     }
 
     /** Parses the result of {@link #text}. */

@@ -84,9 +84,7 @@ public record Settings(
                             description =
                                     "The lowest own weight that an author needs immediately before publishing.")
                     @NotNull
-                    @Pattern(
-                            regexp = Weight.FORM,
-                            message = "must be a whole number of up to 38 digits")
+                    @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                     String threshold,
             @Schema(
                             nullable = true,

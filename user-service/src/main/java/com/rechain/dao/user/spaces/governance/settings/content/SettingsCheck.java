@@ -17,7 +17,6 @@ import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public class SettingsCheck {
     private static final String SIGNERS =
             """
             SELECT 1 FROM membership m JOIN account a ON a.id = m.account_id
-            WHERE m.space_id = ? AND m.role IN (%s) AND m.state = 'ACTIVE' AND a.status = 'ACTIVE'
+            WHERE m.space_id = ? AND m.role IN %s AND m.state = 'ACTIVE' AND a.status = 'ACTIVE'
             LIMIT ?\
             """;
 
@@ -75,14 +74,8 @@ public class SettingsCheck {
             return Optional.empty();
         }
         if (rules.has("token")) {
-            return Optional.of(
-                    malformed(
-                            List.of(
-                                    error(
-                                            new Fault(
-                                                    "token",
-                                                    "unknown-field",
-                                                    "Leave it out. Votes get the token of their space.")))));
+            String why = "Leave it out. Votes get the token of their space.";
+            return Optional.of(malformed(List.of(error(new Fault("token", "unknown-field", why)))));
         }
         policy(wanted).addFixedRules(wanted, rules);
         Parsed<Rules> parsed =
@@ -104,12 +97,9 @@ public class SettingsCheck {
             return Optional.empty();
         }
         String why = "Name a quorum. If one ballot should be enough, give it the amount \"0\".";
+        FieldError missing = new FieldError("settings.defaultRules.quorum", "required", why);
         return primary.call(c -> Sql.of(FROM_TEMPLATE).with(spaceId).first(c, _ -> true))
-                .map(_ ->
-                        malformed(
-                                List.of(
-                                        new FieldError(
-                                                "settings.defaultRules.quorum", "required", why))));
+                .map(_ -> malformed(List.of(missing)));
     }
 
     private static FieldError error(Fault fault) {
@@ -170,15 +160,14 @@ public class SettingsCheck {
     }
 
     private boolean hasMember(UUID spaceId, SpaceRole role, BigInteger min) {
-        Sql author = Sql.of(AUTHOR).with(spaceId).with(role).with(min);
+        Sql author = Sql.of(AUTHOR).with(spaceId, role, min);
         return primary.call(c -> author.first(c, _ -> role)).isPresent();
     }
 
     /** Counts the members who may sign, stopping at the given maximum. */
     private int signers(UUID spaceId, SpaceRole min, int max) {
         List<SpaceRole> roles = roles(role -> role.isAtLeast(min));
-        String placeholders = String.join(", ", Collections.nCopies(roles.size(), "?"));
-        Sql signers = Sql.of(SIGNERS.formatted(placeholders)).with(spaceId);
+        Sql signers = Sql.of(SIGNERS.formatted(Sql.marks(roles.size()))).with(spaceId);
         roles.forEach(signers::with);
         return primary.call(c -> signers.with(max).list(c, _ -> 1)).size();
     }

@@ -28,9 +28,7 @@ public record TokenSettings(
                 String weightDecimals,
         @Schema(examples = "0", description = "The least weight that votes.")
                 @NotNull
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 String minimum,
         @Schema(description = "Addresses without a vote, such as the treasury and pools.")
                 @NotNull

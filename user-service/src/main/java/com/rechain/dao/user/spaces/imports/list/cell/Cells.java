@@ -44,16 +44,16 @@ public final class Cells {
     /** The words of {@code text} in lower case, without accents and signs, for comparing. */
     public static List<String> words(String text) {
         String decomposed = Normalizer.normalize(shorten(text), Normalizer.Form.NFKD);
-        String plain = ACCENTS.matcher(decomposed).replaceAll("").toLowerCase(Locale.ROOT);
-        return WORD.matcher(plain).results().map(MatchResult::group).toList();
+        String folded = ACCENTS.matcher(decomposed).replaceAll("").toLowerCase(Locale.ROOT);
+        return WORD.matcher(folded).results().map(MatchResult::group).toList();
     }
 
     /** The words of a name: the same for "Müller, Hans", "Hans Mueller" and "HANS MULLER". */
     public static List<String> nameWords(String name) {
         String turned = shorten(name).replaceFirst("^([^,(]*),([^(]*)", "$2 $1 ");
-        String plain = String.join(" ", words(turned)).replace("ß", "ss").replace('ı', 'i');
-        plain = plain.replace('ø', 'o').replace('ł', 'l').replace('ة', 'ه').replace('ى', 'ي');
-        return words(TRANSCRIBED.matcher(plain).replaceAll(""));
+        String folded = String.join(" ", words(turned)).replace("ß", "ss").replace('ı', 'i');
+        folded = folded.replace('ø', 'o').replace('ł', 'l').replace('ة', 'ه').replace('ى', 'ي');
+        return words(TRANSCRIBED.matcher(folded).replaceAll(""));
     }
 
     /** The same text for all spellings of a name, and all orders of its words. */

@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.imports.list.cell;
 
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
-/** The sign before the decimals of a number. */
+/** The decimal separator of a number. */
 @Schema(name = "DecimalMark")
 public enum DecimalMark {
     POINT,

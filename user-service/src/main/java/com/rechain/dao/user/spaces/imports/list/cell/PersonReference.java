@@ -38,9 +38,13 @@ public record PersonReference(Kind kind, String value) {
             return column;
         }
 
-        /** An example for messages. */
         public String example() {
             return example;
+        }
+
+        /** Converts a value to the type of its {@link #column}, for an SQL parameter. */
+        public Object toParameter(String value) {
+            return this == USER_ID ? UUID.fromString(value) : value;
         }
     }
 

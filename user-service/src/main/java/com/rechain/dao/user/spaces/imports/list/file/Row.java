@@ -47,7 +47,6 @@ public record Row(
         return cells.stream().filter(cell -> !cell.isEmpty());
     }
 
-    /** How many cells are not empty. */
     public long count() {
         return filled().count();
     }

@@ -30,14 +30,14 @@ public record RowGroup(String id, String label, List<Row> rows, boolean isLikely
 
     /** Joins groups, with a separate limit for those whose best guess is to skip them. */
     public static List<RowGroup> fewer(List<RowGroup> groups, int maxUnlikely) {
-        List<RowGroup> fewer = new ArrayList<>();
+        List<RowGroup> merged = new ArrayList<>();
         for (boolean guess : List.of(false, true)) {
             List<RowGroup> alike =
                     groups.stream().filter(one -> one.isLikelyMeant == guess).toList();
             boolean areFew = alike.size() <= (guess ? MAX_ALIKE : maxUnlikely);
-            fewer.addAll(areFew ? alike : List.of(joined(alike)));
+            merged.addAll(areFew ? alike : List.of(joined(alike)));
         }
-        return fewer;
+        return merged;
     }
 
     private static RowGroup joined(List<RowGroup> groups) {

@@ -13,12 +13,11 @@ public enum ListPurpose {
         this.consequence = consequence;
     }
 
-    /** How many people a list can have. */
     public int maxLines() {
         return maxLines;
     }
 
-    /** Begins the message that refuses a list with errors. */
+    /** The start of the error message for a rejected list: what did not happen. */
     public String consequence() {
         return consequence;
     }

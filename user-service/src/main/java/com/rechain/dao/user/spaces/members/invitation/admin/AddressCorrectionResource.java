@@ -45,7 +45,7 @@ public class AddressCorrectionResource {
         this.caller = caller;
     }
 
-    /** The corrected email address. */
+    /** The body of a request that corrects the email address of an invitation. */
     public record AddressCorrectionRequest(
             @Schema(examples = "ada@example.org") @NotNull @EmailForm String email) {}
 

@@ -1,6 +1,5 @@
 package com.rechain.dao.user.spaces.members.invitation.admin;
 
-import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.changelog.Change;
@@ -122,9 +121,7 @@ class AddressCorrections {
     private static int redirectEndedInvitations(
             Connection connection, Address from, Invitation replacement) throws SQLException {
         List<UUID> ended =
-                Sql.of(ENDED)
-                        .with(from.mailbox(), replacement.spaceId())
-                        .list(connection, row -> Columns.id(row, 1));
+                Sql.of(ENDED).with(from.mailbox(), replacement.spaceId()).ids(connection);
         if (ended.isEmpty()) {
             return 0;
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the invitations of a space from the replica. */
 @ApplicationScoped
 class InvitationReads {
-    private static final UUID AFTER_ALL = new UUID(-1, -1);
+
     // Answered from a covering index, without reading rows.
     private static final String COUNT =
             """
@@ -57,7 +57,7 @@ class InvitationReads {
             boolean undelivered,
             int limit,
             @Nullable String cursor) {
-        UUID before = cursor == null ? AFTER_ALL : Cursor.decode(cursor, 1).uuid(0);
+        UUID before = Cursor.before(cursor);
         return reads.read(c -> {
             Page<InvitationView> page =
                     Page.of(

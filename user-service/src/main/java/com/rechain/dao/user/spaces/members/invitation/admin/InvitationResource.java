@@ -5,9 +5,9 @@ import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
+import com.rechain.dao.user.shared.web.EnumParameters;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.core.roster.AdminOnlyLists;
@@ -43,7 +43,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -101,23 +100,10 @@ public class InvitationResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
-        InvitationState wanted = state == null ? null : state(state);
+        InvitationState wanted = EnumParameters.of("state", state, InvitationState.values());
         boolean onlyUndelivered = Boolean.TRUE.equals(undelivered);
         return lists.answer(
                 idOrSlug, space -> reads.list(space, wanted, onlyUndelivered, size, cursor));
-    }
-
-    private static InvitationState state(String text) {
-        return Arrays.stream(InvitationState.values())
-                .filter(state -> state.name().equals(text))
-                .findFirst()
-                .orElseThrow(() -> {
-                    String expected = "must be one of " + Arrays.toString(InvitationState.values());
-                    return new ProblemException(
-                            PlatformProblem.MALFORMED_REQUEST
-                                    .with("state " + expected + ".")
-                                    .because("state", "one-of", expected));
-                });
     }
 
     @POST

@@ -139,7 +139,7 @@ class InvitationService {
                 (old, now) -> corrections.correct(old, to, editorId, now));
     }
 
-    /** Revokes an invitation. Doing it again changes nothing. */
+    /** Revokes an invitation. Idempotent. */
     @Transactional
     InviteOutcome revoke(SpaceKey key, UUID editorId, UUID invitationId) {
         return change(
@@ -164,7 +164,7 @@ class InvitationService {
         if (review.keepValid(invitation.spaceId(), List.of(invitation)).isEmpty()) {
             return new Closed();
         }
-        if (invitation.invitee().kind() != InvitationKind.LINK) {
+        if (!invitation.isOpenLink()) {
             Duration wait = Duration.between(now, invitation.sentAt().plus(MIN_RESEND_INTERVAL));
             if (wait.isPositive()) {
                 return new TooManyMails(wait);

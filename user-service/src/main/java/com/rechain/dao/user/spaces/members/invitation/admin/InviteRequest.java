@@ -35,9 +35,7 @@ public record InviteRequest(
                         pattern = Weight.FORM,
                         description =
                                 "A whole number of up to 38 digits. By default the space gives it.")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String weight,
         @Schema(examples = "We would love to have you.", maxLength = 1000)
                 @PlainText(max = 1000, lines = true)
@@ -93,7 +91,7 @@ public record InviteRequest(
     Offer offer() {
         return new Offer(
                 role == null ? SpaceRole.MEMBER : role,
-                weight == null ? null : Weight.parse(weight).orElseThrow(),
+                Weight.ofValidated(weight),
                 message == null ? "" : message,
                 name,
                 locale);

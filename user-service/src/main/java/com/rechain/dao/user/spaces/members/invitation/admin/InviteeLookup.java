@@ -44,8 +44,6 @@ public final class InviteeLookup {
         }
     }
 
-    private record Row(String value, InviteeAccount account) {}
-
     /** The active accounts that {@code people} name. */
     public static Map<PersonReference, InviteeAccount> find(
             Connection connection, UUID spaceId, Collection<PersonReference> people)
@@ -62,33 +60,26 @@ public final class InviteeLookup {
             List<String> values = List.copyOf(byValue.keySet());
             for (int from = 0; from < values.size(); from += BATCH) {
                 List<String> batch = values.subList(from, Math.min(values.size(), from + BATCH));
-                add(connection, spaceId, kind, batch, byValue, found);
+                select(spaceId, kind, batch)
+                        .forEach(
+                                connection,
+                                row -> {
+                                    PersonReference person = byValue.get(value(kind, row));
+                                    if (person != null) {
+                                        found.put(person, account(row));
+                                    }
+                                });
             }
         }
         return found;
     }
 
-    private static void add(
-            Connection connection,
-            UUID spaceId,
-            PersonReference.Kind kind,
-            List<String> values,
-            Map<String, PersonReference> byValue,
-            Map<PersonReference, InviteeAccount> found)
-            throws SQLException {
-        Sql find = Sql.of(FIND.formatted(kind.column(), Sql.marks(values.size()))).with(spaceId);
-        for (String value : values) {
-            find.with(kind == PersonReference.Kind.USER_ID ? UUID.fromString(value) : value);
-        }
-        if (kind == PersonReference.Kind.EMAIL) {
-            find.add(" AND a.email_verified_at IS NOT NULL");
-        }
-        for (Row row : find.list(connection, row -> new Row(value(kind, row), account(row)))) {
-            PersonReference person = byValue.get(row.value());
-            if (person != null) {
-                found.put(person, row.account());
-            }
-        }
+    private static Sql select(UUID spaceId, PersonReference.Kind kind, List<String> values) {
+        Sql select = Sql.of(FIND.formatted(kind.column(), Sql.marks(values.size()))).with(spaceId);
+        values.forEach(value -> select.with(kind.toParameter(value)));
+        return kind == PersonReference.Kind.EMAIL
+                ? select.add(" AND a.email_verified_at IS NOT NULL")
+                : select;
     }
 
     private static String value(PersonReference.Kind kind, ResultSet row) throws SQLException {

@@ -1,6 +1,7 @@
 package com.rechain.dao.user.spaces.members.invitation.admin;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.roster.Roster;
@@ -34,7 +35,6 @@ class ResendService {
     static final int MAX_PER_REQUEST = 5_000;
 
     private static final int BATCH_SIZE = 100;
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
 
     private final SpaceService spaces;
     private final Roster roster;
@@ -95,7 +95,7 @@ class ResendService {
 
     private int resend(UUID spaceId, UUID editorId, int max) {
         int sent = 0;
-        UUID lastId = BEFORE_ALL;
+        UUID lastId = Ids.BEFORE_ALL;
         while (sent < max) {
             UUID after = lastId;
             int batchSize = Math.min(BATCH_SIZE, max - sent);

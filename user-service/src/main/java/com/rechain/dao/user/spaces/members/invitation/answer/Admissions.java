@@ -9,7 +9,6 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
-import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
@@ -73,8 +72,7 @@ class Admissions {
         InvitedPerson person = assessment.person(account);
         Invitation personal =
                 assessment.valid(account).filter(one -> one.isPendingAt(now)).orElse(null);
-        boolean isLink = invitation.invitee().kind() == InvitationKind.LINK;
-        if (isLink) {
+        if (invitation.isOpenLink()) {
             // A personal invitation takes precedence over an open link.
             return personal == null
                     ? joinByOpenLink(invitation, person, accountId, now)
@@ -107,7 +105,6 @@ class Admissions {
                 : Optional.empty();
     }
 
-    /** Whether the invitation is stored in this state now. */
     boolean hasState(Invitation invitation, InvitationState state) {
         return find(invitation.id()).filter(found -> found.state() == state).isPresent();
     }

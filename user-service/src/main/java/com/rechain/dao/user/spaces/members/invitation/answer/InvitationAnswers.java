@@ -5,11 +5,9 @@ import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.MailLinks;
-import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
-import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
@@ -113,21 +111,22 @@ public class InvitationAnswers {
         if (open.isPresent()) {
             return admissions
                     .find(open.get())
-                    .filter(invitation -> invitation.invitee().kind() == InvitationKind.LINK)
+                    .filter(Invitation::isOpenLink)
                     .map(invitation -> admissions.accept(invitation, accountId))
                     .orElseGet(UnknownInvitation::new);
         }
         MailLink mailed = mailLinks.open(token).orElse(null);
-        return mailed == null
-                ? mailLinks
-                        .used(token)
-                        .flatMap(this::invitation)
-                        .flatMap(invitation -> admissions.acceptedBefore(invitation, accountId))
-                        .orElseGet(UnknownInvitation::new)
-                : invitation(mailed)
-                        .filter(invitation -> invitation.invitee().canBe(accountId))
-                        .map(invitation -> join(mailed, invitation, accountId))
-                        .orElseGet(UnknownInvitation::new);
+        if (mailed == null) {
+            return mailLinks
+                    .used(token)
+                    .flatMap(this::invitation)
+                    .flatMap(invitation -> admissions.acceptedBefore(invitation, accountId))
+                    .orElseGet(UnknownInvitation::new);
+        }
+        return invitation(mailed)
+                .filter(invitation -> invitation.invitee().canBe(accountId))
+                .map(invitation -> join(mailed, invitation, accountId))
+                .orElseGet(UnknownInvitation::new);
     }
 
     private AnswerOutcome join(MailLink mailed, Invitation invitation, UUID accountId) {
@@ -167,25 +166,18 @@ public class InvitationAnswers {
     }
 
     private Optional<Invitation> own(UUID invitationId, UUID accountId) {
-        return admissions
-                .find(invitationId)
-                .filter(invitation ->
-                        switch (invitation.invitee()) {
-                            case Invitee.Account(UUID id) -> id.equals(accountId);
-                            case Invitee.Address(_, String mailbox) ->
-                                    confirmedAddress(accountId)
-                                            .filter(own -> own.mailbox().equals(mailbox))
-                                            .isPresent();
-                            case Invitee.LinkHolder _ -> false;
-                        });
+        return admissions.find(invitationId).filter(found -> isInvited(accountId, found.invitee()));
     }
 
-    /** The email address of an account, if it is confirmed. */
-    private Optional<Invitee.Address> confirmedAddress(UUID accountId) {
-        return accounts.findActive(accountId)
-                .filter(account -> account.emailVerifiedAt() != null)
-                .map(AccountView::email)
-                .flatMap(EmailAddress::parse)
-                .map(Invitee.Address::of);
+    private boolean isInvited(UUID accountId, Invitee invitee) {
+        return switch (invitee) {
+            case Invitee.Account(UUID id) -> id.equals(accountId);
+            case Invitee.Address(_, String mailbox) ->
+                    accounts.findActive(accountId)
+                            .flatMap(AccountView::confirmedMailbox)
+                            .filter(mailbox::equals)
+                            .isPresent();
+            case Invitee.LinkHolder _ -> false;
+        };
     }
 }

@@ -21,11 +21,9 @@ import org.jspecify.annotations.Nullable;
 record InvitedNewcomer(NewAccount account, @Nullable String password) {
     private static final TextRule NAME = TextRule.line(1, 100);
 
-    /** The result of validating the form. */
     sealed interface Reading {
         record Complete(InvitedNewcomer newcomer) implements Reading {}
 
-        /** The first validation error in the form. */
         record Mistaken(Problem problem) implements Reading {}
     }
 

@@ -50,7 +50,8 @@ class MailedInvitations {
                 .ifPresent(invitation -> {
                     SpaceView space =
                             spaces.find(new SpaceKey.ById(invitation.spaceId())).orElseThrow();
-                    Optional<AccountView> holder = holder(invitation, link).flatMap(accounts::find);
+                    Optional<AccountView> accepting =
+                            holder(invitation, link).flatMap(accounts::find);
                     words.put("space", space.name());
                     words.put("spaceId", space.id().toString());
                     words.put("slug", space.slug());
@@ -60,11 +61,11 @@ class MailedInvitations {
                             accounts.findActive(invitation.invitedBy())
                                     .map(AccountView::displayName)
                                     .orElse(null));
-                    words.put("handle", holder.map(AccountView::handle).orElse(null));
+                    words.put("handle", accepting.map(AccountView::handle).orElse(null));
                     words.put("name", invitation.offer().name());
                     words.put(
                             "locale",
-                            holder.map(AccountView::locale).orElse(invitation.offer().locale()));
+                            accepting.map(AccountView::locale).orElse(invitation.offer().locale()));
                 });
         unconfirmed
                 .of(link)
@@ -92,15 +93,10 @@ class MailedInvitations {
 
     /** The account that has confirmed the link's email address, if it may accept. */
     Optional<UUID> holder(Invitation invitation, MailLink link) {
+        UUID spaceId = invitation.spaceId();
         return PersonReference.parse(PersonReference.Kind.EMAIL, link.address())
-                .flatMap(person ->
-                        primary
-                                .call(c ->
-                                        InviteeLookup.find(
-                                                c, invitation.spaceId(), List.of(person)))
-                                .values()
-                                .stream()
-                                .findFirst())
+                .map(person -> primary.call(c -> InviteeLookup.find(c, spaceId, List.of(person))))
+                .flatMap(found -> found.values().stream().findFirst())
                 .map(InviteeLookup.InviteeAccount::accountId)
                 .filter(invitation.invitee()::canBe);
     }

@@ -56,11 +56,10 @@ class NewcomerRegistration {
         this.links = links;
     }
 
-    /** Why the newcomer's password cannot be used; empty if it can. */
     Optional<Problem> flaw(InvitedNewcomer newcomer) {
         return Optional.ofNullable(newcomer.password())
                 .flatMap(password -> policy.flawOf(password, newcomer.names()))
-                .map(flaw -> flaw.problem("password"));
+                .map(weakness -> weakness.problem("password"));
     }
 
     /** Hashes the password. Call it before the transaction, because hashing may queue. */

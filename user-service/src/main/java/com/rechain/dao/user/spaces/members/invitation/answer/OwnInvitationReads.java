@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads a person's open invitations, including reserved memberships, from the replica. */
 @ApplicationScoped
 public class OwnInvitationReads {
-    private static final UUID AFTER_ALL = new UUID(-1, -1);
+
     private static final String WAITING =
             """
             SELECT i.*, s.slug, s.name, s.about, s.logo, a.display_name AS inviter, a.wallet_address
@@ -59,7 +59,7 @@ public class OwnInvitationReads {
      * out spaces in which it is already a member.
      */
     Page<OwnInvitationView> list(UUID accountId, int limit, @Nullable String cursor) {
-        UUID before = cursor == null ? AFTER_ALL : Cursor.decode(cursor, 1).uuid(0);
+        UUID before = Cursor.before(cursor);
         String mailbox =
                 accounts.own(accountId).flatMap(AccountView::confirmedMailbox).orElse(null);
         List<OwnInvitationView> rows =

@@ -27,9 +27,7 @@ public record InviteeListRequest(
                         examples = "1",
                         pattern = Weight.FORM,
                         description = "By default the space gives it")
-                @Pattern(
-                        regexp = Weight.FORM,
-                        message = "must be a whole number of up to 38 digits")
+                @Pattern(regexp = Weight.FORM, message = Weight.FORM_MESSAGE)
                 @Nullable String weight,
         @Schema(examples = "We would love to have you.", maxLength = 1000)
                 @PlainText(max = 1000, lines = true)
@@ -51,7 +49,7 @@ public record InviteeListRequest(
     Offer offer() {
         return new Offer(
                 Objects.requireNonNullElse(role, SpaceRole.MEMBER),
-                weight == null ? null : Weight.parse(weight).orElseThrow(),
+                Weight.ofValidated(weight),
                 Objects.requireNonNullElse(message, ""),
                 null,
                 locale);

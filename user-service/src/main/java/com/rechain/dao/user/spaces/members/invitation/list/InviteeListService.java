@@ -13,6 +13,7 @@ import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
+import com.rechain.dao.user.spaces.members.invitation.Invitee;
 import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.list.ListPlanner.Named;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
@@ -134,21 +135,15 @@ class InviteeListService {
         if (invited.isEmpty()) {
             return;
         }
-        Standings standings =
-                primary.call(c ->
-                        Standings.of(
-                                c,
-                                editor,
-                                invited.stream().map(Named::invitee).toList(),
-                                clock.instant()));
+        List<Invitee> invitees = invited.stream().map(Named::invitee).toList();
+        Standings standings = primary.call(c -> Standings.of(c, editor, invitees, clock.instant()));
         Map<UUID, MemberDetails> byInvitation = new HashMap<>();
-        invited.forEach(one ->
-                standings
-                        .invitation(one.invitee())
-                        .ifPresent(invitation ->
-                                byInvitation.put(
-                                        invitation.id(),
-                                        Objects.requireNonNull(one.read().details()))));
+        for (Named one : invited) {
+            MemberDetails listed = Objects.requireNonNull(one.read().details());
+            standings
+                    .invitation(one.invitee())
+                    .ifPresent(invitation -> byInvitation.put(invitation.id(), listed));
+        }
         details.store(editor.space().id(), byInvitation);
     }
 }

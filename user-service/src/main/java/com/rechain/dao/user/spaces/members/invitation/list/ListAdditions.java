@@ -69,28 +69,19 @@ class ListAdditions {
 
     /** Removes the people without their own email address from {@code list}. Stores nothing. */
     Plan plan(Editor editor, PeopleList list, Offer defaults) {
-        Plan plan =
-                comparison
-                        .takeOut(editor, list)
-                        .map(found ->
-                                new Plan(
-                                        found.newcomers().stream()
-                                                .map(line ->
-                                                        view(
-                                                                line,
-                                                                InviteeLine.of(
-                                                                        line,
-                                                                        defaults,
-                                                                        list,
-                                                                        editor.space())))
-                                                .toList(),
-                                        found.members(),
-                                        found::mayBeMember))
-                        .orElseGet(() -> new Plan(List.of(), List.of(), _ -> false));
-        if (!plan.additions().isEmpty()) {
+        ListedPeople found = comparison.takeOut(editor, list).orElse(null);
+        if (found == null) {
+            return new Plan(List.of(), List.of(), _ -> false);
+        }
+        List<RowView> additions =
+                found.newcomers().stream()
+                        .map(line ->
+                                view(line, InviteeLine.of(line, defaults, list, editor.space())))
+                        .toList();
+        if (!additions.isEmpty()) {
             kinds.policy(editor.space().kind()).require(Feature.MEMBERS_WITHOUT_EMAIL);
         }
-        return plan;
+        return new Plan(additions, found.members(), found::mayBeMember);
     }
 
     /** Adds the planned members, and returns their register details by account id. */

@@ -97,23 +97,10 @@ class ListPlanner {
     Plan plan(Editor editor, PeopleList list, Offer defaults) {
         ListAdditions.Plan addressless = additions.plan(editor, list, defaults);
         List<Named> read = named(editor, list, defaults);
-        Standings standings =
-                primary.call(c ->
-                        Standings.of(
-                                c,
-                                editor,
-                                read.stream().map(Named::invitee).toList(),
-                                clock.instant()));
+        List<Invitee> people = read.stream().map(Named::invitee).toList();
+        Standings standings = primary.call(c -> Standings.of(c, editor, people, clock.instant()));
         List<Named> named =
-                read.stream()
-                        .map(one ->
-                                standings
-                                        .invitation(one.invitee())
-                                        .map(pending ->
-                                                withPendingValues(
-                                                        one, pending.offer(), editor, list))
-                                        .orElse(one))
-                        .toList();
+                read.stream().map(one -> withPendingValues(one, standings, editor, list)).toList();
         List<InviteeStatus> statuses =
                 invitations.preview(editor.space().id(), named.stream().map(Named::entry).toList());
         List<Named> invited = new ArrayList<>();
@@ -163,8 +150,9 @@ class ListPlanner {
 
     /** Fills the values that a row leaves empty from the person's pending invitation. */
     private static Named withPendingValues(
-            Named one, Offer pending, Editor editor, PeopleList list) {
-        if (!list.options().update() && !list.options().guess()) {
+            Named one, Standings standings, Editor editor, PeopleList list) {
+        Offer pending = standings.invitation(one.invitee()).map(Invitation::offer).orElse(null);
+        if (pending == null || (!list.options().update() && !list.options().guess())) {
             return one;
         }
         Offer offer = one.read().offer();

@@ -103,24 +103,23 @@ class ListUpdates {
             addIfChanged(changes, stored.get(one.id()), ListedDetails.of(list, line));
             if (changes.isEmpty()) {
                 list.skip(line, "joined", "is a member already", null);
-            } else {
-                updates.add(
-                        new Update(
-                                one.id(),
-                                new RowView(
-                                        line.row().number(),
-                                        line.text(),
-                                        member.name(),
-                                        weight.toString(),
-                                        null,
-                                        null,
-                                        null,
-                                        one.id(),
-                                        member.weight().toString(),
-                                        null,
-                                        null,
-                                        changes)));
+                continue;
             }
+            RowView view =
+                    new RowView(
+                            line.row().number(),
+                            line.text(),
+                            member.name(),
+                            weight.toString(),
+                            null,
+                            null,
+                            null,
+                            one.id(),
+                            member.weight().toString(),
+                            null,
+                            null,
+                            changes);
+            updates.add(new Update(one.id(), view));
         }
         return updates;
     }
@@ -150,15 +149,12 @@ class ListUpdates {
                     stored.getOrDefault(one.pending().id(), MemberDetails.NONE);
             MemberDetails listed = ListedDetails.of(list, line);
             boolean isReplaced = !one.pending().offersTheSameAs(after);
+            boolean hasSameNumber =
+                    storedDetails.number() != null
+                            && storedDetails.number().equals(listed.number());
+            boolean mayRename = list.options().update() && (before.name() == null || hasSameNumber);
             boolean updatesName =
-                    one.pending().invitee() instanceof Invitee.Address
-                            && (isReplaced
-                                    || (list.options().update()
-                                            && (before.name() == null
-                                                    || (storedDetails.number() != null
-                                                            && storedDetails
-                                                                    .number()
-                                                                    .equals(listed.number())))));
+                    one.pending().invitee() instanceof Invitee.Address && (isReplaced || mayRename);
             List<Change> changes = new ArrayList<>();
             addIfChanged(changes, "weight", weightBefore, weight);
             addIfChanged(changes, "role", before.role(), after.role());
@@ -166,24 +162,23 @@ class ListUpdates {
             addIfChanged(changes, storedDetails, listed);
             if (changes.isEmpty() && !isReplaced) {
                 list.skip(line, "invited", "is invited already", null);
-            } else {
-                updates.add(
-                        new Update(
-                                one.pending().id(),
-                                new RowView(
-                                        line.row().number(),
-                                        line.text(),
-                                        after.name(),
-                                        Objects.toString(after.weight(), null),
-                                        isReplaced ? after.role() : null,
-                                        after.locale(),
-                                        after.message().isEmpty() ? null : after.message(),
-                                        null,
-                                        weightBefore.toString(),
-                                        null,
-                                        null,
-                                        changes)));
+                continue;
             }
+            RowView view =
+                    new RowView(
+                            line.row().number(),
+                            line.text(),
+                            after.name(),
+                            Objects.toString(after.weight(), null),
+                            isReplaced ? after.role() : null,
+                            after.locale(),
+                            after.message().isEmpty() ? null : after.message(),
+                            null,
+                            weightBefore.toString(),
+                            null,
+                            null,
+                            changes);
+            updates.add(new Update(one.pending().id(), view));
         }
         return updates;
     }

@@ -29,7 +29,7 @@ final class Standings {
 
     private Standings() {}
 
-    /** Loads the standings. The editor's own email matches even if it is not confirmed. */
+    /** Looks the people up. The editor's own email matches even if it is not confirmed. */
     static Standings of(Connection connection, Editor editor, List<Invitee> people, Instant now)
             throws SQLException {
         SpaceFacts facts = new SpaceFacts(connection, editor.space().id());

@@ -57,15 +57,9 @@ class WaitingTakeovers {
     }
 
     private Stream<String> paths(KeptMembership kept, String page, List<UUID> subjectIds) {
+        List<UUID> member = List.of(kept.memberId());
         return subjectIds.stream()
-                .flatMap(id ->
-                        links
-                                .paths(
-                                        kept.spaceId(),
-                                        id,
-                                        page.formatted(id),
-                                        List.of(kept.memberId()))
-                                .values()
-                                .stream());
+                .map(id -> links.paths(kept.spaceId(), id, page.formatted(id), member))
+                .flatMap(paths -> paths.values().stream());
     }
 }

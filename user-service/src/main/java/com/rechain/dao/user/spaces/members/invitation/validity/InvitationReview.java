@@ -4,7 +4,6 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationEndReason;
 import com.rechain.dao.user.spaces.members.invitation.InvitationEnding;
-import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
@@ -65,12 +64,12 @@ public class InvitationReview {
                 reviewPeople(
                         spaceId,
                         backed.stream()
-                                .filter(one -> !isLink(one))
+                                .filter(one -> !one.isOpenLink())
                                 .map(Invitation::invitee)
                                 .toList());
         return backed.stream()
                 .filter(one ->
-                        isLink(one)
+                        one.isOpenLink()
                                 || assessment
                                         .valid(one.invitee())
                                         .filter(valid -> valid.id().equals(one.id()))
@@ -93,7 +92,6 @@ public class InvitationReview {
         return ending.map(InvitationEnding::reason);
     }
 
-    /** Whether the sender of an invitation could still give its role. */
     public boolean isBacked(Invitation invitation) {
         return InvitationRules.isBacked(
                 invitation,
@@ -116,9 +114,5 @@ public class InvitationReview {
                 candidates.stream().filter(isBacked.negate()).map(Invitation::id).toList(),
                 InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));
         return candidates.stream().filter(isBacked).toList();
-    }
-
-    private static boolean isLink(Invitation invitation) {
-        return invitation.invitee().kind() == InvitationKind.LINK;
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation.validity;
 
-import com.rechain.dao.platform.storage.sql.Columns;
+import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -21,7 +21,7 @@ import java.util.UUID;
 @ApplicationScoped
 class InvitationSweep {
     private static final int BATCH_SIZE = 500;
-    private static final UUID BEFORE_ALL = new UUID(0, 0);
+
     private static final String SPACES =
             "SELECT DISTINCT space_id FROM invitation WHERE state = 'PENDING' AND expires_at > ?";
     private static final String NEXT =
@@ -41,13 +41,12 @@ class InvitationSweep {
 
     @Scheduled(every = "6h", delayed = "1m")
     void sweep() {
-        primary.call(c -> Sql.of(SPACES).with(clock.instant()).list(c, row -> Columns.id(row, 1)))
-                .forEach(this::sweep);
+        primary.call(Sql.of(SPACES).with(clock.instant())::ids).forEach(this::sweep);
     }
 
     /** Works in batches, so that the roster is locked only briefly. */
     private void sweep(UUID spaceId) {
-        List<Invitation> batch = reviewBatch(spaceId, BEFORE_ALL);
+        List<Invitation> batch = reviewBatch(spaceId, Ids.BEFORE_ALL);
         while (batch.size() == BATCH_SIZE) {
             batch = reviewBatch(spaceId, batch.getLast().id());
         }

@@ -45,7 +45,7 @@ class ReviewTriggers implements RosterListener, AddressListener, AccountClosingS
     /** Takes no roster lock: the account is already locked, and that order could deadlock. */
     @Override
     public void confirmed(UUID accountId, EmailAddress address) {
-        primary.call(c -> Sql.of(SPACES).with(address.mailbox()).list(c, row -> Columns.id(row, 1)))
+        primary.call(Sql.of(SPACES).with(address.mailbox())::ids)
                 .forEach(spaceId ->
                         review.reviewPeople(spaceId, List.of(new Invitee.Account(accountId))));
     }

@@ -50,11 +50,7 @@ final class DelegateRankingRows {
 
     /** Whether a member of the space has ever delegated for exactly this scope. */
     static boolean isUsed(Connection connection, UUID spaceId, Scope scope) throws SQLException {
-        return Sql.of(IS_USED)
-                .with(spaceId)
-                .with(scope.text())
-                .first(connection, _ -> true)
-                .isPresent();
+        return Sql.of(IS_USED).with(spaceId, scope.text()).first(connection, _ -> true).isPresent();
     }
 
     /**
@@ -70,9 +66,9 @@ final class DelegateRankingRows {
         String live = DelegationRows.LIVE.formatted("scope IN (%s)".formatted(placeholders));
         Sql sql = Sql.of(RECEIVE_MOST.formatted(placeholders, live));
         scopes.forEach(scope -> sql.with(scope.text()));
-        sql.with(FOREVER).with(spaceId).with(FOREVER);
+        sql.with(FOREVER, spaceId, FOREVER);
         scopes.forEach(scope -> sql.with(scope.text()));
-        sql.with(spaceId).with(now).with(FOREVER).with(FOREVER).with(limit);
+        sql.with(spaceId, now, FOREVER, FOREVER, limit);
         return ranking(sql.list(connection, DelegateRankingRows::received));
     }
 

@@ -8,12 +8,13 @@ import com.rechain.dao.user.shared.text.email.EmailAddress;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,21 +63,15 @@ record AcceptedInvitation(
     /** Maps each accepted invitation to its own claim and those of the ones it represents. */
     static Function<AcceptedInvitation, Stream<Claim>> withEarlier(
             Primary primary, List<AcceptedInvitation> accepted) {
-        Map<Addressee, List<Claim>> ended =
-                Stream.concat(
-                                ended(
-                                        primary,
-                                        "account_id",
-                                        accepted.stream().map(AcceptedInvitation::accountId)),
-                                ended(
-                                        primary,
-                                        "mailbox",
-                                        accepted.stream().flatMap(one -> one.mailboxes().stream())))
-                        .collect(
-                                Collectors.groupingBy(
-                                        Map.Entry::getKey,
-                                        Collectors.mapping(
-                                                Map.Entry::getValue, Collectors.toList())));
+        Stream<UUID> accountIds = accepted.stream().map(AcceptedInvitation::accountId);
+        Stream<String> mailboxes = accepted.stream().flatMap(one -> one.mailboxes().stream());
+        Map<Addressee, List<Claim>> ended = new HashMap<>();
+        Stream.concat(
+                        ended(primary, "account_id", accountIds),
+                        ended(primary, "mailbox", mailboxes))
+                .forEach(claim ->
+                        ended.computeIfAbsent(claim.getKey(), _ -> new ArrayList<>())
+                                .add(claim.getValue()));
         return one ->
                 Stream.concat(
                                 Stream.of(new Claim(one.id(), false)),
@@ -109,15 +104,14 @@ record AcceptedInvitation(
                 new Addressee(
                         Columns.id(row, "space_id"),
                         accountId == null ? row.getString("mailbox") : accountId);
-        return Stream.concat(
-                        Stream.ofNullable(
-                                        row.getBoolean("is_accepted")
-                                                ? null
-                                                : Columns.id(row, "id"))
-                                .map(id -> new Claim(id, false)),
-                        Stream.ofNullable(Columns.idOrNull(row, "corrected_id"))
-                                .map(id -> new Claim(id, true)))
-                .map(claim -> Map.entry(to, claim))
-                .toList();
+        List<Map.Entry<Addressee, Claim>> claims = new ArrayList<>();
+        if (!row.getBoolean("is_accepted")) {
+            claims.add(Map.entry(to, new Claim(Columns.id(row, "id"), false)));
+        }
+        UUID correctedId = Columns.idOrNull(row, "corrected_id");
+        if (correctedId != null) {
+            claims.add(Map.entry(to, new Claim(correctedId, true)));
+        }
+        return claims;
     }
 }

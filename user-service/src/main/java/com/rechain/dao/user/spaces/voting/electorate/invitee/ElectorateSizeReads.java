@@ -7,9 +7,10 @@ import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Counts the members and invitees of a space on the replica. */
@@ -30,26 +31,23 @@ public class ElectorateSizeReads implements ElectorateSizes {
 
     @Override
     public ElectorateSizeView size(SpaceView space) {
-        UUID spaceId = space.id();
         return reads.read(c -> {
-            List<EligibleInvitee> invitees = OpenInvitations.at(c, spaceId, clock.instant());
-            long withWeight = invitees.stream().filter(one -> !one.weight().isZero()).count();
+            List<EligibleInvitee> invitees = OpenInvitations.at(c, space.id(), clock.instant());
             return Sql.of(MEMBERS)
-                    .with(spaceId)
-                    .first(
-                            c,
-                            row ->
-                                    new ElectorateSizeView(
-                                            row.getLong(1),
-                                            row.getLong(2),
-                                            invitees.size(),
-                                            withWeight,
-                                            weightsDiffer(
-                                                    invitees,
-                                                    Columns.number(row, 3),
-                                                    Columns.number(row, 4))))
+                    .with(space.id())
+                    .first(c, row -> view(row, invitees))
                     .orElseThrow();
         });
+    }
+
+    private static ElectorateSizeView view(ResultSet members, List<EligibleInvitee> invitees)
+            throws SQLException {
+        return new ElectorateSizeView(
+                members.getLong(1),
+                members.getLong(2),
+                invitees.size(),
+                invitees.stream().filter(one -> !one.weight().isZero()).count(),
+                weightsDiffer(invitees, Columns.number(members, 3), Columns.number(members, 4)));
     }
 
     private static boolean weightsDiffer(

@@ -42,8 +42,8 @@ record MembershipHistory(
             Sql.of(FIND)
                     .with(spaceId)
                     .add(Sql.marks(batch.size()), batch.toArray())
-                    .list(connection, row -> Map.entry(Columns.id(row, "account_id"), read(row)))
-                    .forEach(entry -> found.put(entry.getKey(), entry.getValue()));
+                    .forEach(
+                            connection, row -> found.put(Columns.id(row, "account_id"), read(row)));
         }
         return found;
     }

@@ -60,7 +60,7 @@ final class SheetBuilder {
         numbers = new BitSet();
     }
 
-    /** {@code to} is exclusive. */
+    /** Hides the columns from {@code from} to {@code to}, exclusive. */
     void hideColumns(int from, int to) {
         hiddenColumns.set(
                 Math.clamp(from, 0, RowCollector.MAX_COLUMNS),
