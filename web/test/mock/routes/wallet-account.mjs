@@ -10,7 +10,7 @@ export function walletIdOf(chainId, address) {
   return hash.toString("hex", 0, 16).replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
-/** As `SignInMessages` of user-service writes it. */
+/** As `WalletSignInMessages` of user-service writes it. */
 export const signInText = (origin, { address, chainId }) =>
   `${origin.replace("https://", "")} wants you to sign in with your Ethereum account:
 ${address}

@@ -8,7 +8,7 @@ const pathOf = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.u
 const java = (module, file) => readFileSync(pathOf(`../${module}/src/main/java/com/rechain/dao/${file}.java`), "utf8");
 const FIXED = java("gateway", "gateway/request/http/ResponseHeaders");
 const APP = java("gateway", "gateway/content/site/WebFile");
-const UPLOADS = java("media-service", "media/delivery/serving/ServedFiles");
+const UPLOADS = java("media-service", "media/delivery/serving/FileResponses");
 
 /** The text of a constant. */
 function constant(source, name) {

@@ -70,7 +70,7 @@ final class PlatformBackup {
         }
         // The Flyway history comes last, so that no migration runs on a partly loaded schema.
         for (Map.Entry<SchemaSnapshot, byte[]> history : histories.entrySet()) {
-            String name = entry(history.getKey(), SchemaSnapshot.HISTORY);
+            String name = entry(history.getKey(), SchemaSnapshot.FLYWAY_HISTORY);
             archive.writeText(name, entry -> entry.write(history.getValue()));
         }
         archive.finish();
@@ -117,16 +117,16 @@ final class PlatformBackup {
     private byte[] write(SchemaSnapshot snapshot, UnreadEvents unread, ArchiveWriter archive)
             throws SQLException, IOException {
         for (String table : snapshot.tables()) {
-            SchemaSnapshot.RowsAhead ahead =
+            SchemaSnapshot.LeadingRows ahead =
                     table.equals(SchemaSnapshot.OUTBOX)
                             ? out -> eventCount += unread.write(snapshot.schema(), out)
-                            : SchemaSnapshot.RowsAhead.NONE;
-            if (!table.equals(SchemaSnapshot.HISTORY)) {
+                            : SchemaSnapshot.LeadingRows.NONE;
+            if (!table.equals(SchemaSnapshot.FLYWAY_HISTORY)) {
                 archive.writeText(entry(snapshot, table), out -> snapshot.write(table, out, ahead));
             }
         }
         ByteArrayOutputStream history = new ByteArrayOutputStream();
-        snapshot.write(SchemaSnapshot.HISTORY, history, SchemaSnapshot.RowsAhead.NONE);
+        snapshot.write(SchemaSnapshot.FLYWAY_HISTORY, history, SchemaSnapshot.LeadingRows.NONE);
         return history.toByteArray();
     }
 

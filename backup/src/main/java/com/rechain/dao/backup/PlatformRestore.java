@@ -30,7 +30,7 @@ import software.amazon.awssdk.core.exception.SdkException;
  */
 final class PlatformRestore implements AutoCloseable {
     /** Marked as unfinished first and finished last, so its marker covers the whole restore. */
-    private static final Schema FIRST = Schema.USERS;
+    private static final Schema FIRST_SCHEMA = Schema.USERS;
 
     private final Settings settings;
     private final Storage files;
@@ -82,20 +82,22 @@ final class PlatformRestore implements AutoCloseable {
 
     /** Connects to and locks all schemas, including those that an older backup lacks. */
     private void connect(Manifest manifest) throws SQLException {
-        Comparator<SchemaAccess> order = Comparator.comparing(access -> access.schema() != FIRST);
+        Comparator<SchemaAccess> order =
+                Comparator.comparing(access -> access.schema() != FIRST_SCHEMA);
         for (SchemaAccess access : settings.schemas().stream().sorted(order).toList()) {
             schemas.put(access.schema(), SchemaRestore.connect(access));
             schema(access.schema()).lock();
         }
         for (Map.Entry<String, Manifest.Schema> saved : manifest.schemas().entrySet()) {
-            schema(SchemaAccess.named(saved.getKey())).requireServer(saved.getValue().server());
+            schema(SchemaAccess.schemaNamed(saved.getKey()))
+                    .requireServer(saved.getValue().server());
         }
     }
 
     private void checkServers(RestorePlan plan, ConsumerOffsets offsets, boolean replace)
             throws SQLException {
         offsets.awaitNoConsumers();
-        if (!replace && !schema(FIRST).isUnfinished()) {
+        if (!replace && !schema(FIRST_SCHEMA).isUnfinished()) {
             requireNoData();
         }
         for (Schema name : schemas.keySet()) {

@@ -32,7 +32,7 @@ record RestorePlan(Manifest manifest, Map<Schema, SchemaRequirements> schemas, l
             }
             return Optional.of(
                     new Table(
-                            SchemaAccess.named(entry.substring(0, slash)),
+                            SchemaAccess.schemaNamed(entry.substring(0, slash)),
                             entry.substring(slash + 1, entry.length() - SQL.length())));
         }
     }

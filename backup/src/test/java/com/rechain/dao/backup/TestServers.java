@@ -2,8 +2,8 @@ package com.rechain.dao.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.binaries.Binaries;
 import com.rechain.dao.devstack.embedded.BackingPorts;
@@ -64,7 +64,7 @@ final class TestServers implements AutoCloseable {
 
     /** Does what a service does first. Returns how many migrations were missing. */
     int migrate(Schema schema) {
-        Account owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
+        DatabaseAccount owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
         String service = Schema.named(schema.schemaName()).service();
         return Flyway.configure()
                 .dataSource(backing.primary().jdbcUrl(schema), owner.name(), owner.password())
@@ -90,7 +90,7 @@ final class TestServers implements AutoCloseable {
     Map<String, String> variables() {
         Map<String, String> variables = new HashMap<>();
         for (Schema schema : Schema.values()) {
-            Account owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
+            DatabaseAccount owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
             String prefix = "DAO_BACKUP_" + schema.name();
             variables.put(prefix + "_URL", backing.primary().jdbcUrl(schema));
             variables.put(prefix + "_USERNAME", owner.name());

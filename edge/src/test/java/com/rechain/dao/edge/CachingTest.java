@@ -3,7 +3,7 @@ package com.rechain.dao.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class CachingTest {
     @Test
     void aStaleResponseIsSentDuringAnOutageAsLongAsTheServicesAllow() {
         // CloudFront sends stale responses for the shorter of the directive and MaxTTL.
-        assertThat(Caching.FOR_EVERYONE).contains("stale-if-error=300");
+        assertThat(CacheControlValues.FOR_EVERYONE).contains("stale-if-error=300");
         assertThat(rules.cachePolicy("/api/v1/proposals").get("MaxTTL").asLong()).isEqualTo(300);
     }
 

@@ -2,10 +2,10 @@
  * media-service: accepts uploads of pictures and documents, and serves them.
  *
  * <p>A file arrives at {@link com.rechain.dao.media.upload.UploadResource}, whole or in parts.
- * {@link com.rechain.dao.media.upload.Uploads} checks its type, re-encodes pictures, and stores the
- * result: the content in the {@link com.rechain.dao.media.storage.store storage}, and a row in the
- * table {@code file}. The key of a file is derived from its content and its place, so the same file
- * in the same space is stored once.
+ * {@link com.rechain.dao.media.upload.UploadService} checks its type, re-encodes pictures, and
+ * stores the result: the content in the {@link com.rechain.dao.media.storage.store storage}, and a
+ * row in the table {@code file}. The key of a file is derived from its content and its place, so
+ * the same file in the same space is stored once.
  *
  * <p>{@link com.rechain.dao.media.delivery.serving} serves {@code /images} and {@code /files}.
  * Files of private spaces need a signature, which members get from {@link

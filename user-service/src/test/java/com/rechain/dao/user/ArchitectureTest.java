@@ -9,7 +9,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.rechain.dao.test.architecture.PackageRules;
 import com.rechain.dao.test.architecture.ServiceArchitecture;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.spaces.core.kind.SpaceKind;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -53,7 +53,7 @@ class ArchitectureTest {
                                     .and(
                                             not(
                                                     belongToAnyOf(
-                                                            Addresses.class,
+                                                            ChainAddresses.class,
                                                             TokenDelegation.class))));
 
     @ArchTest

@@ -69,6 +69,6 @@ class PrimaryDownIT {
     }
 
     private boolean shows(Instant instant) {
-        return monitor.state().shows(instant);
+        return monitor.state().hasAppliedUpTo(instant);
     }
 }

@@ -13,7 +13,7 @@ import com.rechain.dao.tally.rules.Comparison;
 import com.rechain.dao.tally.rules.Method.TieBreak;
 import com.rechain.dao.tally.rules.QuorumBase;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.test.contract.ListedValues;
+import com.rechain.dao.test.contract.OpenEnumEnforcer;
 import com.rechain.dao.test.folder.DaoRoot;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.support.ApiSchemas;
@@ -57,7 +57,7 @@ class SchemasTest {
                                         .toFile())
                         .at("/components/schemas");
         // The generator declares the enums of responses open, and changes nothing else.
-        ListedValues.enforce(published);
+        OpenEnumEnforcer.enforce(published);
 
         assertThat(ApiSchemas.read().at("/components/schemas").properties())
                 .isNotEmpty()

@@ -35,8 +35,8 @@ public final class ArchiveReader {
 
     /** Receives each entry of the archive, in order. */
     @FunctionalInterface
-    public interface Entries {
-        void next(String name, InputStream content) throws IOException;
+    public interface ArchiveEntryHandler {
+        void handle(String name, InputStream content) throws IOException;
     }
 
     /**
@@ -46,7 +46,7 @@ public final class ArchiveReader {
      * @throws BackupException if the backup is damaged, incomplete, from a later version, or has
      *     changed since the previous pass
      */
-    public Manifest read(Entries entries) throws IOException {
+    public Manifest read(ArchiveEntryHandler entries) throws IOException {
         StringBuilder computed = new StringBuilder();
         try (ZipInputStream zip = new ZipInputStream(source.open(), UTF_8)) {
             ZipEntry first = zip.getNextEntry();
@@ -79,18 +79,18 @@ public final class ArchiveReader {
     }
 
     /** Passes an entry to {@code entries}, and returns its checksum. */
-    private static byte[] readEntry(String name, InputStream zip, Entries entries)
+    private static byte[] readEntry(String name, InputStream zip, ArchiveEntryHandler entries)
             throws IOException {
         MessageDigest digest = Checksum.sha256();
-        InputStream content = new Content(new DigestInputStream(zip, digest));
-        entries.next(name, content);
+        InputStream content = new UnclosableInput(new DigestInputStream(zip, digest));
+        entries.handle(name, content);
         content.transferTo(OutputStream.nullOutputStream());
         return digest.digest();
     }
 
     /** Closing an entry must not close the archive. */
-    private static final class Content extends FilterInputStream {
-        Content(InputStream in) {
+    private static final class UnclosableInput extends FilterInputStream {
+        UnclosableInput(InputStream in) {
             super(in);
         }
 

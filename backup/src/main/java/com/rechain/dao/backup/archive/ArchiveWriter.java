@@ -56,14 +56,14 @@ public final class ArchiveWriter {
         MessageDigest digest = Checksum.sha256();
         zip.setLevel(level);
         zip.putNextEntry(new ZipEntry(name));
-        content.writeTo(new DigestOutputStream(new Entry(zip), digest));
+        content.writeTo(new DigestOutputStream(new UnclosableOutput(zip), digest));
         zip.closeEntry();
         checksums.append(Checksum.line(digest.digest(), name));
     }
 
     /** Closing an entry must not close the archive. */
-    private static final class Entry extends FilterOutputStream {
-        Entry(OutputStream out) {
+    private static final class UnclosableOutput extends FilterOutputStream {
+        UnclosableOutput(OutputStream out) {
             super(out);
         }
 

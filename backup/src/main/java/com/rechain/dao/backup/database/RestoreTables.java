@@ -24,13 +24,14 @@ final class RestoreTables {
      * Flyway's history no migration runs, and without the outbox a service cannot commit a change
      * with an event.
      */
-    static final List<String> HELD_BACK = List.of(SchemaSnapshot.HISTORY, SchemaSnapshot.OUTBOX);
+    static final List<String> HELD_BACK =
+            List.of(SchemaSnapshot.FLYWAY_HISTORY, SchemaSnapshot.OUTBOX);
 
     private static final Pattern TARGET = Pattern.compile("^(CREATE TABLE|INSERT INTO) \\S+");
 
     private RestoreTables() {}
 
-    static boolean contains(String table) {
+    static boolean isRestoreTable(String table) {
         return table.startsWith(PREFIX);
     }
 

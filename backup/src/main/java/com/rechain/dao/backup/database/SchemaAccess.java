@@ -43,7 +43,7 @@ public record SchemaAccess(Schema schema, String url, String username, String pa
     }
 
     /** The schema that a backup calls {@code name}. */
-    public static Schema named(String name) {
+    public static Schema schemaNamed(String name) {
         try {
             return Schema.named(name);
         } catch (IllegalArgumentException e) {

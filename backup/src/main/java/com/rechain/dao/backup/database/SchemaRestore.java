@@ -25,7 +25,7 @@ public final class SchemaRestore implements AutoCloseable {
     /** Tables that have rows even in a new, unused installation. */
     private static final Set<String> SEEDED_TABLES =
             Set.of(
-                    SchemaSnapshot.HISTORY,
+                    SchemaSnapshot.FLYWAY_HISTORY,
                     "heartbeat",
                     "installation",
                     "log_head",
@@ -91,15 +91,16 @@ public final class SchemaRestore implements AutoCloseable {
     /** Whether a restore was cut off between {@link #markUnfinished} and {@link #finish}. */
     public boolean isUnfinished() throws SQLException {
         List<String> tables = tables();
-        return !tables.contains(SchemaSnapshot.HISTORY)
-                && (tables.contains(MARKER) || tables.contains(staged(SchemaSnapshot.HISTORY)));
+        return !tables.contains(SchemaSnapshot.FLYWAY_HISTORY)
+                && (tables.contains(MARKER)
+                        || tables.contains(staged(SchemaSnapshot.FLYWAY_HISTORY)));
     }
 
     /** Whether the schema contains users' data, or tables of another application. */
     public boolean hasData() throws SQLException {
         List<String> tables = tables();
-        tables.removeIf(RestoreTables::contains);
-        if (!tables.isEmpty() && !tables.contains(SchemaSnapshot.HISTORY)) {
+        tables.removeIf(RestoreTables::isRestoreTable);
+        if (!tables.isEmpty() && !tables.contains(SchemaSnapshot.FLYWAY_HISTORY)) {
             return true;
         }
         try (Statement sql = connection.createStatement()) {

@@ -17,7 +17,7 @@ import java.util.List;
 /** A consistent read of one schema, in a transaction that does not see later writes. */
 public final class SchemaSnapshot implements AutoCloseable {
     /** The table in which Flyway records the applied migrations. */
-    public static final String HISTORY = "flyway_schema_history";
+    public static final String FLYWAY_HISTORY = "flyway_schema_history";
 
     /** The table with events that are not sent yet. */
     public static final String OUTBOX = "outbox";
@@ -28,7 +28,7 @@ public final class SchemaSnapshot implements AutoCloseable {
             WHERE table_schema = DATABASE() AND table_type = 'BASE TABLE' ORDER BY table_name\
             """;
     private static final String LATEST_MIGRATION =
-            "SELECT version FROM " + HISTORY + " ORDER BY installed_rank DESC LIMIT 1";
+            "SELECT version FROM " + FLYWAY_HISTORY + " ORDER BY installed_rank DESC LIMIT 1";
     private static final String ISOLATION =
             "SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ";
     // With a mode such as ANSI_QUOTES, a server writes definitions that a restore cannot read.
@@ -84,8 +84,8 @@ public final class SchemaSnapshot implements AutoCloseable {
                 tables.add(rows.getString(1));
             }
         }
-        tables.removeIf(RestoreTables::contains);
-        if (!tables.contains(HISTORY)) {
+        tables.removeIf(RestoreTables::isRestoreTable);
+        if (!tables.contains(FLYWAY_HISTORY)) {
             throw new BackupException(
                     "Schema %s is empty or its restore is unfinished. Start or restore the platform first."
                             .formatted(schema.schemaName()));
@@ -108,7 +108,7 @@ public final class SchemaSnapshot implements AutoCloseable {
      *
      * @param ahead writes rows that come before those of the table
      */
-    public void write(String table, OutputStream out, RowsAhead ahead) throws IOException {
+    public void write(String table, OutputStream out, LeadingRows ahead) throws IOException {
         try {
             new TableDump(connection, table).write(out, ahead);
         } catch (SQLException e) {
@@ -122,8 +122,8 @@ public final class SchemaSnapshot implements AutoCloseable {
 
     /** Writes extra INSERT statements before the table's own rows. */
     @FunctionalInterface
-    public interface RowsAhead {
-        RowsAhead NONE = _ -> {};
+    public interface LeadingRows {
+        LeadingRows NONE = _ -> {};
 
         void writeTo(OutputStream out) throws IOException;
     }

@@ -16,7 +16,7 @@ public final class SqlLiterals {
     private SqlLiterals() {}
 
     /** The kind of literal that a column's values are written as. */
-    enum Form {
+    enum LiteralKind {
         NUMBER,
         BYTES,
         TEXT;
@@ -24,7 +24,7 @@ public final class SqlLiterals {
         /**
          * @param type a constant of {@link Types}
          */
-        static Form of(int type) {
+        static LiteralKind of(int type) {
             return switch (type) {
                 case Types.TINYINT,
                         Types.SMALLINT,
@@ -46,7 +46,8 @@ public final class SqlLiterals {
     /**
      * @param value as the server sends it, in UTF-8 if it is text
      */
-    static void write(byte @Nullable [] value, Form form, OutputStream out) throws IOException {
+    static void write(byte @Nullable [] value, LiteralKind form, OutputStream out)
+            throws IOException {
         if (value == null) {
             out.write(NULL);
         } else if (value.length == 0) {

@@ -42,7 +42,8 @@ final class TableDump {
         this.table = table;
     }
 
-    void write(OutputStream out, SchemaSnapshot.RowsAhead ahead) throws SQLException, IOException {
+    void write(OutputStream out, SchemaSnapshot.LeadingRows ahead)
+            throws SQLException, IOException {
         try (Statement sql = connection.createStatement()) {
             // Going back to the savepoint releases the lock on the definition of the table.
             // Otherwise a migration, and all requests behind it, would wait for the whole backup.
@@ -80,7 +81,7 @@ final class TableDump {
             // This fetch size makes the driver stream the rows instead of loading them all.
             sql.setFetchSize(Integer.MIN_VALUE);
             try (ResultSet rows = sql.executeQuery(select)) {
-                List<SqlLiterals.Form> forms = forms(rows.getMetaData());
+                List<SqlLiterals.LiteralKind> forms = forms(rows.getMetaData());
                 while (rows.next()) {
                     inserts.add(values(rows, forms));
                 }
@@ -88,12 +89,12 @@ final class TableDump {
         }
     }
 
-    private static List<InsertStatements.Value> values(ResultSet row, List<SqlLiterals.Form> forms)
-            throws SQLException {
+    private static List<InsertStatements.Value> values(
+            ResultSet row, List<SqlLiterals.LiteralKind> forms) throws SQLException {
         List<InsertStatements.Value> values = new ArrayList<>(forms.size());
         for (int column = 0; column < forms.size(); column++) {
             byte[] value = row.getBytes(column + 1);
-            SqlLiterals.Form form = forms.get(column);
+            SqlLiterals.LiteralKind form = forms.get(column);
             values.add(out -> SqlLiterals.write(value, form, out));
         }
         return values;
@@ -119,10 +120,11 @@ final class TableDump {
         return columns;
     }
 
-    private static List<SqlLiterals.Form> forms(ResultSetMetaData columns) throws SQLException {
-        List<SqlLiterals.Form> forms = new ArrayList<>();
+    private static List<SqlLiterals.LiteralKind> forms(ResultSetMetaData columns)
+            throws SQLException {
+        List<SqlLiterals.LiteralKind> forms = new ArrayList<>();
         for (int column = 1; column <= columns.getColumnCount(); column++) {
-            forms.add(SqlLiterals.Form.of(columns.getColumnType(column)));
+            forms.add(SqlLiterals.LiteralKind.of(columns.getColumnType(column)));
         }
         return forms;
     }

@@ -46,7 +46,7 @@ final class FolderStorage implements Storage {
     @Override
     public void forEachName(NameAction action) throws IOException {
         if (Files.isDirectory(root)) {
-            Files.walkFileTree(root, new Visitor(root, action));
+            Files.walkFileTree(root, new VisibleFileVisitor(root, action));
         }
     }
 
@@ -72,7 +72,7 @@ final class FolderStorage implements Storage {
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         FileChannel channel = FileChannel.open(temporary, create, OWNER_ONLY);
         inheritOwner(temporary);
-        return new Written(channel, temporary, file);
+        return new PendingLocalFile(channel, temporary, file);
     }
 
     private static void deleteAbandoned(Path folder) throws IOException {
@@ -125,11 +125,11 @@ final class FolderStorage implements Storage {
     }
 
     /** Skips hidden files, which are still being written, and files deleted during the walk. */
-    private static final class Visitor extends SimpleFileVisitor<Path> {
+    private static final class VisibleFileVisitor extends SimpleFileVisitor<Path> {
         private final Path root;
         private final NameAction action;
 
-        Visitor(Path root, NameAction action) {
+        VisibleFileVisitor(Path root, NameAction action) {
             this.root = root;
             this.action = action;
         }
@@ -163,13 +163,13 @@ final class FolderStorage implements Storage {
         }
     }
 
-    private static final class Written extends PendingFile {
+    private static final class PendingLocalFile extends PendingFile {
         private final FileChannel channel;
         private final OutputStream out;
         private final Path temporary;
         private final Path file;
 
-        Written(FileChannel channel, Path temporary, Path file) {
+        PendingLocalFile(FileChannel channel, Path temporary, Path file) {
             this.channel = channel;
             this.out = Channels.newOutputStream(channel);
             this.temporary = temporary;

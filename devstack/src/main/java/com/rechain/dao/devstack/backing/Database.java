@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.Properties;
 
 /** A MySQL-compatible server and its administrator's account. */
-public record Database(BackingServer server, Account admin) {
+public record Database(BackingServer server, DatabaseAccount admin) {
     // The loopback interface needs no TLS. MySQL then encrypts the password with the server's
     // public key.
     private static final String URL =
@@ -25,7 +25,7 @@ public record Database(BackingServer server, Account admin) {
         return connect(admin, "");
     }
 
-    public Connection connect(Account account, String schemaName) throws SQLException {
+    public Connection connect(DatabaseAccount account, String schemaName) throws SQLException {
         Properties login = new Properties();
         login.setProperty("user", account.name());
         login.setProperty("password", account.password());
@@ -54,7 +54,7 @@ public record Database(BackingServer server, Account admin) {
     }
 
     /** Whether the account can log in. */
-    public boolean accepts(Account account, String schemaName) {
+    public boolean accepts(DatabaseAccount account, String schemaName) {
         try (Connection connection = connect(account, schemaName)) {
             return connection.isValid(1);
         } catch (SQLException _) {

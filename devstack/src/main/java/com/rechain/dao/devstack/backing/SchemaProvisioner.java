@@ -68,7 +68,7 @@ public final class SchemaProvisioner {
                 "CREATE DATABASE IF NOT EXISTS %s CHARACTER SET utf8mb4"
                         .formatted(schema.schemaName()));
         for (SchemaRole role : SchemaRole.values()) {
-            Account account = role.accountIn(schema, secrets);
+            DatabaseAccount account = role.accountIn(schema, secrets);
             // DDL takes no parameters; a password in base64 contains no quotes.
             sql.execute(
                     "CREATE USER IF NOT EXISTS '%s'@'%%' IDENTIFIED BY '%s'"

@@ -23,8 +23,8 @@ public enum SchemaRole {
     }
 
     /** The account with this role in {@code schema}. */
-    public Account accountIn(Schema schema, Secrets secrets) {
+    public DatabaseAccount accountIn(Schema schema, Secrets secrets) {
         String name = schema.schemaName() + "_" + name().toLowerCase(Locale.ROOT);
-        return new Account(name, secrets.value("db." + name));
+        return new DatabaseAccount(name, secrets.value("db." + name));
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.backup;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.services.Schema;
@@ -55,7 +55,7 @@ public final class BackupProgram {
     private Map<String, String> environment() {
         Map<String, String> variables = new HashMap<>();
         for (Schema schema : Schema.values()) {
-            Account owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
+            DatabaseAccount owner = SchemaRole.OWNER.accountIn(schema, backing.secrets());
             String prefix = "DAO_BACKUP_" + schema.name();
             variables.put(prefix + "_URL", backing.primary().jdbcUrl(schema));
             variables.put(prefix + "_USERNAME", owner.name());

@@ -45,21 +45,23 @@ public final class Binaries {
     }
 
     /** The class data sharing archive of Kafka's JVM. It may not exist yet. */
-    public Path kafkaClasses() {
+    public Path kafkaClassArchive() {
         return folder.resolve("kafka.jsa");
     }
 
     /**
      * A sentence that says why the embedded servers cannot run on this machine; empty if they can.
      */
-    public Optional<String> obstacle() {
+    public Optional<String> unsupportedReason() {
         return checkPlatform("amd64")
-                .or(() -> SharedLibraries.obstacle(unpackedMariaDb().resolve("bin/mariadbd")));
+                .or(() ->
+                        SharedLibraries.unsupportedReason(
+                                unpackedMariaDb().resolve("bin/mariadbd")));
     }
 
     /** Unpacks MariaDB if needed; returns the folder with {@code bin} and {@code share}. */
     public Path mariaDb() {
-        throwIfPresent(obstacle());
+        throwIfPresent(unsupportedReason());
         return unpackedMariaDb();
     }
 

@@ -11,7 +11,7 @@ final class SharedLibraries {
 
     private SharedLibraries() {}
 
-    static Optional<String> obstacle(Path program) {
+    static Optional<String> unsupportedReason(Path program) {
         String missing = String.join(" and ", missing(lddOutput(program)));
         return missing.isEmpty()
                 ? Optional.empty()

@@ -60,7 +60,7 @@ final class CacheAdminClients implements Iterable<CacheAdminClient> {
     }
 
     /** The instances that have this cache; a non-null {@code service} narrows them down. */
-    CacheAdminClients holding(String cache, @Nullable String service) {
+    CacheAdminClients withCache(String cache, @Nullable String service) {
         List<CacheAdminClient> holding =
                 clients.stream()
                         .filter(client -> service == null || client.service().equals(service))

@@ -93,7 +93,7 @@ public final class CachesCommand extends ConsoleCommand {
 
     /** Empties a cache on all instances. */
     @Command(name = "purge", description = "Empties a cache on all instances.")
-    static final class Purge extends Operation {
+    static final class Purge extends SingleCacheCommand {
         @Parameters(
                 index = "1",
                 arity = "0..1",
@@ -123,7 +123,7 @@ public final class CachesCommand extends ConsoleCommand {
     @Command(
             name = "warm",
             description = "Loads the entries that are read most into a cache, on all instances.")
-    static final class Warm extends Operation {
+    static final class Warm extends SingleCacheCommand {
         @Override
         public Integer call() {
             return sendTo(
@@ -132,7 +132,7 @@ public final class CachesCommand extends ConsoleCommand {
     }
 
     /** A command for one cache. */
-    abstract static class Operation implements Callable<Integer> {
+    abstract static class SingleCacheCommand implements Callable<Integer> {
         @ParentCommand
         @SuppressWarnings("NullAway.Init") // picocli sets it before the call
         private CachesCommand caches;
@@ -150,7 +150,7 @@ public final class CachesCommand extends ConsoleCommand {
         CacheAdminClients instancesWithCache() {
             int slash = name.indexOf('/');
             return caches.clients()
-                    .holding(cacheName(), slash < 0 ? null : name.substring(0, slash));
+                    .withCache(cacheName(), slash < 0 ? null : name.substring(0, slash));
         }
 
         int sendTo(

@@ -99,7 +99,7 @@ public final class Anvil implements AutoCloseable {
     }
 
     /** The mining proxy's URL. Through it, the finalized block keeps up with the clock. */
-    public String advancingUrl() {
+    public String miningProxyUrl() {
         return "http://127.0.0.1:" + proxyPort;
     }
 

@@ -1,11 +1,11 @@
 package com.rechain.dao.devstack.chain;
 
-import static com.rechain.dao.devstack.chain.Encoding.arguments;
-import static com.rechain.dao.devstack.chain.Encoding.bytes;
-import static com.rechain.dao.devstack.chain.Encoding.hex;
-import static com.rechain.dao.devstack.chain.Encoding.keccak;
-import static com.rechain.dao.devstack.chain.Encoding.number;
-import static com.rechain.dao.devstack.chain.Encoding.utf8;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.arguments;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.bytes;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.hex;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.keccak;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.number;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.utf8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
@@ -47,7 +47,8 @@ public final class Signer implements Wallet {
     private Signer(BigInteger key) {
         this.key = key;
         byte[] point = timesGenerator(key).getEncoded(false);
-        this.address = Encoding.address(hex(keccak(Arrays.copyOfRange(point, 1, point.length))));
+        this.address =
+                EthereumEncoding.address(hex(keccak(Arrays.copyOfRange(point, 1, point.length))));
     }
 
     /** One of anvil's ten well-known accounts; the index starts at 0. */

@@ -43,7 +43,7 @@ public final class Dao {
 
     static CommandLine commandLine() {
         return new CommandLine(new Dao())
-                .registerConverter(ServiceName.class, new ServiceNames())
+                .registerConverter(ServiceName.class, new ServiceNameConverter())
                 .setExecutionExceptionHandler(Dao::explain);
     }
 
@@ -57,7 +57,7 @@ public final class Dao {
     }
 
     /** Converts names such as {@code user-service}. */
-    private static final class ServiceNames implements ITypeConverter<ServiceName> {
+    private static final class ServiceNameConverter implements ITypeConverter<ServiceName> {
         @Override
         public ServiceName convert(String text) {
             return ServiceName.named(text)

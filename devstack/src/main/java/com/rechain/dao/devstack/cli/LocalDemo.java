@@ -2,7 +2,7 @@ package com.rechain.dao.devstack.cli;
 
 import com.rechain.dao.devstack.demo.DemoData;
 import com.rechain.dao.devstack.demo.DemoScript;
-import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.token.DemoTokenHolders;
 import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.devstack.launch.Parallel;
@@ -23,17 +23,17 @@ import java.util.function.Supplier;
 /** Creates the demo data of the local platform in stages, and marks it complete. */
 final class LocalDemo {
     private final Workspace workspace;
-    private final boolean wanted;
+    private final boolean shouldCreate;
     private final String operators;
     private final DemoScript script = DemoScript.shipped();
 
     /**
-     * @param wanted whether to create the demo data if it is missing
+     * @param shouldCreate whether to create the demo data if it is missing
      * @param operators the operators that the user has configured; empty for none
      */
-    LocalDemo(Workspace workspace, boolean wanted, String operators) {
+    LocalDemo(Workspace workspace, boolean shouldCreate, String operators) {
         this.workspace = workspace;
-        this.wanted = wanted;
+        this.shouldCreate = shouldCreate;
         this.operators = operators;
     }
 
@@ -43,12 +43,12 @@ final class LocalDemo {
 
     /** Whether the demo accounts already exist or will be created by this start. */
     boolean exists() {
-        return wanted || isComplete();
+        return shouldCreate || isComplete();
     }
 
     /** Whether the demo's token community exists, or a start with a chain creates it. */
     boolean hasTokenCommunity() {
-        return wanted || Files.exists(workspace.tokenDemoMarker());
+        return shouldCreate || Files.exists(workspace.tokenDemoMarker());
     }
 
     boolean hasChain() {
@@ -76,7 +76,7 @@ final class LocalDemo {
         return () -> {
             Runnable spaces = beginSpaces.get();
             Runnable token = withChain ? beginTokenCommunity(url, console) : () -> {};
-            if (wanted) {
+            if (shouldCreate) {
                 // The browser tests wait for this line.
                 console.print("  The demo's first votes are open");
             }
@@ -85,12 +85,12 @@ final class LocalDemo {
     }
 
     private Supplier<Runnable> prepareSpaces(String url, Console console) {
-        if (!wanted || isComplete()) {
+        if (!shouldCreate || isComplete()) {
             return () -> () -> {};
         }
         DemoData data = new DemoData(script, URI.create(url), Clock.systemUTC());
         try {
-            console.timed("demo accounts", data::registerFirstPeople);
+            console.timed("demo accounts", data::registerSignInAccounts);
         } catch (IllegalStateException | UncheckedIOException e) {
             throw failure(e);
         }
@@ -120,17 +120,17 @@ final class LocalDemo {
     /** Confirms mail addresses last, because notification-service is still starting. */
     private static Runnable beginWithMail(DemoData data) {
         Runnable rest = data.begin();
-        data.confirmFirstPeople(URI.create(MailPorts.FIXED.pageUrl()));
+        data.confirmSignInAccounts(URI.create(MailPorts.FIXED.pageUrl()));
         return rest;
     }
 
     /** The token community has its own marker, because a later start can add it. */
     private Runnable beginTokenCommunity(String url, Console console) {
-        if (!wanted || Files.exists(workspace.tokenDemoMarker())) {
+        if (!shouldCreate || Files.exists(workspace.tokenDemoMarker())) {
             return () -> {};
         }
         DemoData data = new DemoData(script, URI.create(url), Clock.systemUTC());
-        TokenDemo token = new TokenDemo(URI.create(url), DemoHolders.TOKEN);
+        TokenDemo token = new TokenDemo(URI.create(url), DemoTokenHolders.TOKEN);
         return begin(
                 "token community",
                 () -> featureSpaces(token.begin(), data, List.of(TokenDemo.slug())),

@@ -3,7 +3,7 @@ package com.rechain.dao.devstack.cli;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.chain.Anvil;
-import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.token.DemoTokenHolders;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
@@ -129,7 +129,7 @@ final class LocalStack implements AutoCloseable {
 
     private static void launch(Anvil anvil) {
         anvil.launch();
-        DemoHolders.create(anvil.chain());
+        DemoTokenHolders.create(anvil.chain());
     }
 
     private Stream<ProcessServer> servers() {

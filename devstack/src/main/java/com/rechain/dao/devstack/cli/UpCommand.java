@@ -97,7 +97,7 @@ final class UpCommand extends ConsoleCommand {
             LocalStack stack, BackgroundTraining training, LocalDemo demo, Console console) {
         Runnable remainingDemo =
                 stack.processes()
-                        .during(() -> {
+                        .runWhileAlive(() -> {
                             console.timed("total", () -> stack.start(console));
                             return demo.prepare(stack.url(), chain, console);
                         });

@@ -3,26 +3,26 @@ package com.rechain.dao.devstack.cli;
 import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.demo.DemoScript;
-import com.rechain.dao.devstack.demo.DemoScript.SignIn;
-import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.DemoScript.SignInAccounts;
+import com.rechain.dao.devstack.demo.token.DemoTokenHolders;
 import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.devstack.mail.MailPorts;
 import com.rechain.dao.devstack.workspace.Console;
 
 /** Prints how to use the platform that has just started: its URL and demo accounts. */
 final class WelcomeMessage {
-    private final String url;
+    private final String gatewayUrl;
     private final Console console;
 
-    WelcomeMessage(String url, Console console) {
+    WelcomeMessage(String gatewayUrl, Console console) {
         // Browsers accept passkeys only for host names, not for IP addresses.
-        this.url = url.replace("127.0.0.1", "localhost");
+        this.gatewayUrl = gatewayUrl.replace("127.0.0.1", "localhost");
         this.console = console;
     }
 
     void show(LocalDemo demo, boolean withChain) {
         console.print("");
-        console.print("REChain DAO is up: " + url);
+        console.print("REChain DAO is up: " + gatewayUrl);
         console.print("");
         if (demo.exists()) {
             show(demo.script(), demo.operator().isPresent());
@@ -37,7 +37,8 @@ final class WelcomeMessage {
             console.print(
                     "  Chain     is off: its wallets cannot sign in, and its votes cannot open. ./dao up --chain starts it");
         }
-        console.print("  API       %s/api/v1   (all routes: %s/docs)".formatted(url, url));
+        console.print(
+                "  API       %s/api/v1   (all routes: %s/docs)".formatted(gatewayUrl, gatewayUrl));
         console.print(
                 "  Mail      %s   (every mail of the platform; none leaves this machine)"
                         .formatted(MailPorts.FIXED.pageUrl()));
@@ -60,7 +61,7 @@ final class WelcomeMessage {
     }
 
     private void show(DemoScript script, boolean withOperator) {
-        SignIn who = script.signIn();
+        SignInAccounts who = script.signIn();
         printAccount("Sign in", who.member(), "a member of several communities");
         printAccount("", who.admin(), "runs " + script.spaces().getFirst().name());
         if (withOperator) {
@@ -74,17 +75,19 @@ final class WelcomeMessage {
     private void showChain(boolean withCommunity) {
         console.print(
                 "  Wallet    import a key into your browser's wallet. These keys are public: never send them real funds");
-        console.print("            %s   a holder".formatted(DemoHolders.NEWCOMER.privateKey()));
+        console.print("            %s   a holder".formatted(DemoTokenHolders.VISITOR.privateKey()));
         if (withCommunity) {
-            console.print("            %s   the admin".formatted(DemoHolders.FOUNDER.privateKey()));
-            console.print("            then vote at %s/s/%s".formatted(url, TokenDemo.slug()));
+            console.print(
+                    "            %s   the admin".formatted(DemoTokenHolders.FOUNDER.privateKey()));
+            console.print(
+                    "            then vote at %s/s/%s".formatted(gatewayUrl, TokenDemo.slug()));
         }
         console.print(
                 "  Chain     http://127.0.0.1:%d, id %d   (to delegate, add it to the wallet as a network)"
                         .formatted(Anvil.PORT, LocalChain.ID));
         console.print(
                 "  Token     %s   (paste it to found a token community)"
-                        .formatted(DemoHolders.TOKEN));
+                        .formatted(DemoTokenHolders.TOKEN));
     }
 
     private void printAccount(String heading, String handle, String role) {

@@ -1,9 +1,9 @@
 package com.rechain.dao.devstack.container;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.Redis;
 import com.rechain.dao.devstack.backing.SchemaProvisioner;
 import com.rechain.dao.devstack.backing.Secrets;
@@ -18,20 +18,20 @@ import java.nio.file.Path;
  */
 public final class ContainerBacking implements BackingServices {
     private final Containers containers;
-    private final Lifetime lifetime;
+    private final ContainerLifetime lifetime;
     private final Secrets secrets;
-    private final Account root;
+    private final DatabaseAccount root;
     private final BackingServer primary;
     private final BackingServer replica;
     private final BackingServer redis;
     private final BackingServer kafka;
 
     public ContainerBacking(
-            Path state, BackingPorts ports, Lifetime lifetime, ContainerRunner runner) {
+            Path state, BackingPorts ports, ContainerLifetime lifetime, ContainerRunner runner) {
         this.containers = new Containers(state);
         this.lifetime = lifetime;
         this.secrets = Secrets.in(state);
-        this.root = new Account("root", secrets.value("db.root"));
+        this.root = new DatabaseAccount("root", secrets.value("db.root"));
         this.primary =
                 runner.server(
                         ContainerSpec.mysql(
@@ -58,12 +58,14 @@ public final class ContainerBacking implements BackingServices {
 
     /** Servers whose data stay until {@link Containers#deleteData}. */
     public static ContainerBacking persistent(Path state, BackingPorts ports) {
-        return new ContainerBacking(state, ports, Lifetime.PERSISTENT, ContainerServer::new);
+        return new ContainerBacking(
+                state, ports, ContainerLifetime.PERSISTENT, ContainerServer::new);
     }
 
     /** Servers whose data are deleted when the JVM that has started them ends. */
     public static ContainerBacking temporary(Path state, BackingPorts ports) {
-        return new ContainerBacking(state, ports, Lifetime.TEMPORARY, ContainerServer::new);
+        return new ContainerBacking(
+                state, ports, ContainerLifetime.TEMPORARY, ContainerServer::new);
     }
 
     @Override

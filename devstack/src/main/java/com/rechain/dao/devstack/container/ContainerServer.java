@@ -86,12 +86,13 @@ final class ContainerServer extends ProcessServer {
                                 "--hostname=" + spec.name(),
                                 "--network=" + containers.network(),
                                 "--network-alias=" + spec.name(),
-                                "--publish=127.0.0.1:%s:%s".formatted(spec.hostPort(), spec.port()),
+                                "--publish=127.0.0.1:%s:%s"
+                                        .formatted(spec.hostPort(), spec.containerPort()),
                                 // Ctrl-C must not stop the servers before the services.
                                 "--sig-proxy=false",
                                 // New volumes belong to root; MySQL and Redis then switch user.
                                 "--user=root"));
-        spec.data().ifPresent(folder -> command.add("--volume=" + name + ":" + folder));
+        spec.dataFolder().ifPresent(folder -> command.add("--volume=" + name + ":" + folder));
         // Passes only variable names, so that the process list shows no password.
         spec.environment().keySet().forEach(variable -> command.add("--env=" + variable));
         command.add(spec.image());

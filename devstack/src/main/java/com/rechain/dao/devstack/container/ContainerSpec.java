@@ -9,15 +9,15 @@ import java.util.Optional;
  *
  * @param name name for users, and host name for the other containers
  * @param hostPort the server's port on the loopback interface of this machine
- * @param port the server's port in the container
- * @param data the folder in the container that is kept in a volume
+ * @param containerPort the server's port in the container
+ * @param dataFolder the folder in the container that is kept in a volume
  */
 public record ContainerSpec(
         String name,
         String image,
         int hostPort,
-        int port,
-        Optional<String> data,
+        int containerPort,
+        Optional<String> dataFolder,
         Map<String, String> environment,
         List<String> command) {
     public static final String PRIMARY = "mysql-primary";

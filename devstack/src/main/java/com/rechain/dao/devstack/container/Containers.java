@@ -68,11 +68,11 @@ public final class Containers {
     }
 
     /** Creates the network and registers the cleanup. Deletes a failed first start's data. */
-    void prepare(Lifetime lifetime) {
+    void prepare(ContainerLifetime lifetime) {
         if (!isInitialized()) {
             // MySQL cannot start on the files left by an interrupted first start.
             deleteData();
-        } else if (lifetime == Lifetime.PERSISTENT
+        } else if (lifetime == ContainerLifetime.PERSISTENT
                 && !Docker.succeeds(withNames(WITH_VOLUME, "volume", "inspect"))) {
             throw new LaunchException(
                     ("Docker no longer has the volumes %s-* with the data. Switch back to the"
@@ -82,11 +82,11 @@ public final class Containers {
         }
         List<String[]> cleanUp =
                 new ArrayList<>(List.of(removeContainersArgs(), removeNetworkArgs()));
-        if (lifetime != Lifetime.PERSISTENT) {
+        if (lifetime != ContainerLifetime.PERSISTENT) {
             cleanUp.add(removeVolumesArgs());
         }
         List<String> commands = cleanUp.stream().map(c -> "docker " + String.join(" ", c)).toList();
-        if (lifetime == Lifetime.SHARED) {
+        if (lifetime == ContainerLifetime.SHARED) {
             write(state.resolve("remove"), commands);
         } else {
             OrphanGuard.runAtEnd(commands);

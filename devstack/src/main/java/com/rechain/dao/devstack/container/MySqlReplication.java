@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.container;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.Secrets;
 
 /**
@@ -13,11 +13,12 @@ final class MySqlReplication {
     // MySQL limits this password to 32 characters; 24 random bytes are enough.
     private static final int MAX_PASSWORD = 32;
 
-    private final Account account;
+    private final DatabaseAccount account;
 
     MySqlReplication(Secrets secrets) {
         this.account =
-                new Account(ACCOUNT, secrets.value("db." + ACCOUNT).substring(0, MAX_PASSWORD));
+                new DatabaseAccount(
+                        ACCOUNT, secrets.value("db." + ACCOUNT).substring(0, MAX_PASSWORD));
     }
 
     void connect(Database primary, Database replica) {

@@ -7,9 +7,9 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.demo.SpaceScript.Delegation;
-import com.rechain.dao.devstack.demo.SpaceScript.Letter;
 import com.rechain.dao.devstack.demo.SpaceScript.Member;
-import com.rechain.dao.devstack.demo.Turnout.Ballot;
+import com.rechain.dao.devstack.demo.SpaceScript.MembershipMessage;
+import com.rechain.dao.devstack.demo.VoterRotation.Ballot;
 import com.rechain.dao.devstack.launch.Parallel;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +42,7 @@ final class DemoCommunity {
                                 script.roster().stream().map(Member::handle),
                                 Stream.of(script.invitations(), script.joinRequests())
                                         .flatMap(List::stream)
-                                        .map(Letter::handle))
+                                        .map(MembershipMessage::handle))
                         .toList());
         ApiClient founder = people.get(script.roster().getFirst().handle()).api();
         founder.post("/api/v1/spaces", script.founding()).orFailUnlessConflict();
@@ -61,7 +61,7 @@ final class DemoCommunity {
     }
 
     /** Uploads and sets the space's logo and cover, if the script names them. */
-    void decorate() {
+    void setLogoAndCover() {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         upload(script.logo()).ifPresent(key -> change.put("logo", key));
         upload(script.cover()).ifPresent(key -> change.put("cover", key));
@@ -82,7 +82,7 @@ final class DemoCommunity {
     }
 
     /** The members without {@code author}, in the order of the script. */
-    List<SignedIn> others(String author) {
+    List<SignedIn> membersExcept(String author) {
         return script.roster().stream()
                 .map(Member::handle)
                 .filter(handle -> !handle.equals(author))
@@ -91,7 +91,7 @@ final class DemoCommunity {
     }
 
     List<Ballot> ballots(ProposalScript proposal) {
-        return Turnout.of(people.script(), script, proposal);
+        return VoterRotation.assignBallots(people.script(), script, proposal);
     }
 
     /** The script's proposals that do not exist on the platform yet. */
@@ -152,7 +152,7 @@ final class DemoCommunity {
                 .orFail();
     }
 
-    private void invite(Letter letter) {
+    private void invite(MembershipMessage letter) {
         founder()
                 .post(
                         path() + "/invitations",
@@ -160,7 +160,7 @@ final class DemoCommunity {
                 .orFailUnlessConflict();
     }
 
-    private void requestToJoin(Letter letter) {
+    private void requestToJoin(MembershipMessage letter) {
         member(letter.handle())
                 .api()
                 .post(path() + "/join-requests", Map.of("message", letter.message()))

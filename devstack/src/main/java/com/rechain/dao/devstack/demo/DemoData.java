@@ -28,7 +28,7 @@ public final class DemoData {
     }
 
     /** Registers the demo accounts that {@code ./dao up} offers for signing in. */
-    public void registerFirstPeople() {
+    public void registerSignInAccounts() {
         people.registerAndSignIn(script.signIn().handles());
     }
 
@@ -36,10 +36,10 @@ public final class DemoData {
      * Confirms the mail addresses of the accounts offered for signing in. The other accounts get no
      * mail, so that the mail catcher's list stays short.
      */
-    public void confirmFirstPeople(URI mailCatcher) {
+    public void confirmSignInAccounts(URI mailCatcher) {
         script.signIn()
                 .handles()
-                .forEach(new DemoAddresses(people, ApiClient.of(mailCatcher))::confirm);
+                .forEach(new DemoMailConfirmer(people, ApiClient.of(mailCatcher))::confirm);
     }
 
     /** Features the public ones among these spaces on the start page, as the operator. */
@@ -87,13 +87,13 @@ public final class DemoData {
 
     private void complete(DemoCommunity first, Duration extraTime) {
         List<DemoVote> ending = new ArrayList<>(holdShortVotes(first, extraTime));
-        first.decorate();
+        first.setLogoAndCover();
         openVotes(first, ProposalScript::hasPictures);
         Map<SpaceScript, DemoCommunity> founded = new LinkedHashMap<>();
         founded.put(script.spaces().getFirst(), first);
         for (SpaceScript space : script.spaces().subList(1, script.spaces().size())) {
             DemoCommunity community = DemoCommunity.create(space, people);
-            community.decorate();
+            community.setLogoAndCover();
             openVotes(community, _ -> true);
             ending.addAll(holdShortVotes(community, extraTime));
             founded.put(space, community);

@@ -33,9 +33,12 @@ final class DemoMeeting {
         path = MEETINGS + "/" + id;
     }
 
-    /** Users in {@code awaited} skip the open vote, so demo visitors can vote as them. */
+    /** Users in {@code reservedHandles} skip the open vote, so demo visitors can vote as them. */
     static void hold(
-            MeetingScript script, DemoCommunity community, List<String> awaited, Instant now) {
+            MeetingScript script,
+            DemoCommunity community,
+            List<String> reservedHandles,
+            Instant now) {
         ApiClient chair = community.member(script.chair()).api();
         JsonNode known =
                 chair.get(MEETINGS + "?spaceId=" + community.id())
@@ -46,7 +49,7 @@ final class DemoMeeting {
                 known.isTextual()
                         ? known.asText()
                         : chair.post(MEETINGS, draft(script, community, now)).orFail().text("id");
-        new DemoMeeting(script, community, id).begin(awaited, now);
+        new DemoMeeting(script, community, id).begin(reservedHandles, now);
     }
 
     private static Map<String, Object> draft(
@@ -66,7 +69,7 @@ final class DemoMeeting {
         return draft;
     }
 
-    private void begin(List<String> awaited, Instant now) {
+    private void begin(List<String> reservedHandles, Instant now) {
         chair().post(path + "/notice", Map.of()).orFailUnlessConflict();
         List<JsonNode> motions =
                 chair().get(path)
@@ -89,7 +92,7 @@ final class DemoMeeting {
                 vote(
                         motions.get(1),
                         script.present().stream()
-                                .filter(handle -> !awaited.contains(handle))
+                                .filter(handle -> !reservedHandles.contains(handle))
                                 .skip(2)
                                 .toList());
         chair().post(open + "/extension", Map.of("endsAt", now.plus(KEPT_OPEN).toString()))

@@ -37,13 +37,13 @@ final class DemoPeople {
 
     /** Signs these users in, registering those who have no account yet. */
     void registerAndSignIn(Collection<String> handles) {
-        List<Person> newcomers =
+        List<Person> notSignedIn =
                 script.people().stream()
                         .filter(person ->
                                 handles.contains(person.handle())
                                         && !sessions.containsKey(person.handle()))
                         .toList();
-        Parallel.map(newcomers, this::register);
+        Parallel.map(notSignedIn, this::register);
     }
 
     /** The signed-in user with this handle. Signs in again before the access token expires. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param password the password of all people
  */
 public record DemoScript(
-        String password, SignIn signIn, List<Person> people, List<SpaceScript> spaces) {
+        String password, SignInAccounts signIn, List<Person> people, List<SpaceScript> spaces) {
 
     /**
      * The handles of the accounts that {@code ./dao up} offers for signing in. The demo casts their
@@ -21,7 +21,7 @@ public record DemoScript(
      * @param admin an owner or admin of the first space
      * @param operator an operator of the platform
      */
-    public record SignIn(String member, String admin, String operator) {
+    public record SignInAccounts(String member, String admin, String operator) {
         List<String> handles() {
             return List.of(member, admin, operator);
         }

@@ -4,7 +4,7 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.demo.ProposalScript.Comment;
 import com.rechain.dao.devstack.demo.ProposalScript.Veto;
-import com.rechain.dao.devstack.demo.Turnout.Ballot;
+import com.rechain.dao.devstack.demo.VoterRotation.Ballot;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.Parallel;
 import java.time.Clock;
@@ -96,7 +96,7 @@ final class DemoVote {
     private void sign(Reply published) {
         int required = published.json().at("/signing/required").asInt();
         int signatures = script.signatures() == null ? required : script.signatures();
-        community.others(script.author()).stream()
+        community.membersExcept(script.author()).stream()
                 .limit(signatures)
                 .forEach(member -> member.api().post(path + "/sign", Map.of()).orFail());
     }

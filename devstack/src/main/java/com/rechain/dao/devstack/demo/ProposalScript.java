@@ -31,7 +31,7 @@ public record ProposalScript(
         @Nullable String startsIn,
         String lasts,
         @Nullable Integer signatures,
-        List<Ballots> ballots,
+        List<IdenticalBallots> ballots,
         @Nullable String outcome,
         @Nullable Veto veto,
         List<Comment> comments) {
@@ -52,7 +52,8 @@ public record ProposalScript(
      * @param by the voter's handle; null for any members
      * @param reason the reason given with the ballot
      */
-    public record Ballots(Object choice, int count, @Nullable String by, @Nullable String reason) {}
+    public record IdenticalBallots(
+            Object choice, int count, @Nullable String by, @Nullable String reason) {}
 
     /** A guardian's reason to stop the actions. */
     public record Veto(String by, String reason) {}

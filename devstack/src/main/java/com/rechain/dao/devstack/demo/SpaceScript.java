@@ -22,10 +22,10 @@ public record SpaceScript(
         @Nullable String logo,
         @Nullable String cover,
         Map<String, Object> settings,
-        List<Group> members,
+        List<MemberGroup> members,
         List<Delegation> delegations,
-        List<Letter> invitations,
-        List<Letter> joinRequests,
+        List<MembershipMessage> invitations,
+        List<MembershipMessage> joinRequests,
         @Nullable MeetingScript meeting,
         List<ProposalScript> proposals) {
 
@@ -38,7 +38,7 @@ public record SpaceScript(
     }
 
     /** Members with the same role and weight. */
-    public record Group(String role, String weight, List<String> handles) {}
+    public record MemberGroup(String role, String weight, List<String> handles) {}
 
     /** One member. */
     public record Member(String handle, String role, String weight) {}
@@ -51,7 +51,7 @@ public record SpaceScript(
     public record Delegation(String from, String to, @Nullable String topic) {}
 
     /** An invitation to, or a join request from, the user with this handle. */
-    public record Letter(String handle, String message) {}
+    public record MembershipMessage(String handle, String message) {}
 
     /** The space's name in URLs. */
     public String slug() {

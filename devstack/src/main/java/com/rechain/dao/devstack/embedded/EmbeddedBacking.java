@@ -33,7 +33,10 @@ public final class EmbeddedBacking implements BackingServices {
         this.redis = Redis.server(state, binaries.redis(), ports.redis());
         this.kafka =
                 new KafkaBroker(
-                        state, ports.kafka(), ports.kafkaController(), binaries.kafkaClasses());
+                        state,
+                        ports.kafka(),
+                        ports.kafkaController(),
+                        binaries.kafkaClassArchive());
         this.replication = new MariaDbReplication(secrets);
         this.schemas = new SchemaProvisioner(secrets);
     }
@@ -41,12 +44,12 @@ public final class EmbeddedBacking implements BackingServices {
     @Override
     public void start(Progress progress) {
         Parallel.start(
-                () -> startBesidesDatabases(progress),
+                () -> startRedisAndKafka(progress),
                 () -> progress.timed("database", this::startDatabases));
     }
 
     /** Starts Redis and Kafka only, for use with another database. */
-    public void startBesidesDatabases(Progress progress) {
+    public void startRedisAndKafka(Progress progress) {
         Parallel.start(
                 () -> progress.timed("kafka", this::startKafka),
                 () -> progress.timed("redis", redis::startAndAwait));

@@ -48,7 +48,8 @@ final class KafkaBroker {
         try {
             Files.createDirectories(data());
             Files.writeString(
-                    configuration(), filled(ResourceFiles.text(getClass(), "kafka.properties")));
+                    configuration(),
+                    fillTemplate(ResourceFiles.text(getClass(), "kafka.properties")));
             Files.writeString(logging(), ResourceFiles.text(getClass(), "kafka-log4j2.properties"));
             Path identity = data().resolve("meta.properties");
             if (Files.notExists(identity)) {
@@ -77,7 +78,7 @@ final class KafkaBroker {
                 configuration().toString());
     }
 
-    private String filled(String template) {
+    private String fillTemplate(String template) {
         return template.replace("@port@", Integer.toString(port))
                 .replace("@controller-port@", Integer.toString(controllerPort))
                 .replace("@data@", data().toString());

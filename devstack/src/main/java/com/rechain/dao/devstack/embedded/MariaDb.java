@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.embedded;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.devstack.launch.LaunchException;
@@ -24,7 +24,7 @@ final class MariaDb {
     private final String name;
     private final Path state;
     private final Path home;
-    private final Account admin;
+    private final DatabaseAccount admin;
     private final Database database;
 
     /**
@@ -36,7 +36,7 @@ final class MariaDb {
         this.name = "mariadb-" + group;
         this.state = state.toAbsolutePath();
         this.home = home;
-        this.admin = new Account(ADMIN, secrets.value("db.root"));
+        this.admin = new DatabaseAccount(ADMIN, secrets.value("db.root"));
         List<String> command = new ArrayList<>(program());
         // MariaDB expects the file first, then the suffix, then all other options.
         command.add(2, "--defaults-group-suffix=-" + group);

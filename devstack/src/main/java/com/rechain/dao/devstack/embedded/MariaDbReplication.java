@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.embedded;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.Secrets;
 
 /**
@@ -11,10 +11,10 @@ import com.rechain.dao.devstack.backing.Secrets;
 final class MariaDbReplication {
     private static final String ACCOUNT = "replicator";
 
-    private final Account account;
+    private final DatabaseAccount account;
 
     MariaDbReplication(Secrets secrets) {
-        this.account = new Account(ACCOUNT, secrets.value("db." + ACCOUNT));
+        this.account = new DatabaseAccount(ACCOUNT, secrets.value("db." + ACCOUNT));
     }
 
     void createReplicationAccount(Database primary) {

@@ -31,12 +31,12 @@ public final class AotCache {
     }
 
     /** Stores {@code newCache} as the cache of a service in its current build. */
-    public static void keep(Path root, ServiceName service, Training training, Path newCache) {
+    public static void store(Path root, ServiceName service, AotCacheKind training, Path newCache) {
         ServiceJvm.cache(root, service, training).replaceBy(newCache);
     }
 
     /** Whether every service has a cache for its current build. */
-    public static boolean existsForAll(Path root, Training training) {
+    public static boolean existsForAll(Path root, AotCacheKind training) {
         return Stream.of(ServiceName.values())
                 .allMatch(service -> ServiceJvm.cache(root, service, training).exists());
     }
@@ -45,7 +45,8 @@ public final class AotCache {
      * @param root the repository, which contains the built services
      * @param options options of the JVM
      */
-    static AotCache of(Path root, ServiceName service, Training training, List<String> options) {
+    static AotCache of(
+            Path root, ServiceName service, AotCacheKind training, List<String> options) {
         Path folder = training.folder(root);
         String identity =
                 String.join("\n", System.getProperty("java.vm.version"), String.join("\n", options))

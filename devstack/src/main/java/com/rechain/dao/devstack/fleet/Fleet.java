@@ -40,7 +40,7 @@ public final class Fleet implements AutoCloseable {
         List<ServiceInstance> instances = new ArrayList<>();
         ports.forEach((service, all) -> {
             for (InstancePorts own : all) {
-                Map<String, String> variables = environment.of(service, own);
+                Map<String, String> variables = environment.variablesFor(service, own);
                 variables.putAll(settings.variablesOf(service));
                 String name = service.text() + "-" + (all.indexOf(own) + 1);
                 instances.add(instance(service, own, spec(name, service, variables, settings)));

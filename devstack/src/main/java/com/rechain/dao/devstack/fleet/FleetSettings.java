@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * @param root the repository, which contains the built services
  * @param state folder for logs and pid files
- * @param counts number of instances by service; 1 if missing
- * @param extras additional environment variables by service
+ * @param instanceCounts number of instances by service; 1 if missing
+ * @param extraVariables additional environment variables by service
  * @param aot whether the JVMs use AOT caches or create them
  * @param imageTag the tag of the images to train, if images are trained instead of the local build
  */
@@ -24,8 +24,8 @@ public record FleetSettings(
         Path root,
         Path state,
         PortPlan ports,
-        Map<ServiceName, Integer> counts,
-        Map<ServiceName, Map<String, String>> extras,
+        Map<ServiceName, Integer> instanceCounts,
+        Map<ServiceName, Map<String, String>> extraVariables,
         AotMode aot,
         Optional<String> imageTag) {
 
@@ -33,22 +33,22 @@ public record FleetSettings(
     public static final String BRAND_FOLDER = "DAO_BRAND_FOLDER";
 
     /** The variable that names the folder of all uploaded files. */
-    private static final String FILES = "DAO_MEDIA_FOLDER";
+    private static final String MEDIA_FOLDER = "DAO_MEDIA_FOLDER";
 
     private static final String JVM_OPTIONS = "JAVA_TOOL_OPTIONS";
     private static final String HEAP = "DAO_DEVSTACK_HEAP";
     private static final String SHORT_RUN = "DAO_DEVSTACK_SHORT_RUN";
 
     public FleetSettings {
-        counts = Map.copyOf(counts);
-        extras = Map.copyOf(extras);
+        instanceCounts = Map.copyOf(instanceCounts);
+        extraVariables = Map.copyOf(extraVariables);
     }
 
     /** One instance of each service. Uploaded files go to {@code media} in the state folder. */
     public static FleetSettings of(Path root, Path state, PortPlan ports) {
         return new FleetSettings(
                         root, state, ports, Map.of(), Map.of(), AotMode.USE, Optional.empty())
-                .withFiles(state.toAbsolutePath().resolve("media"));
+                .withMediaFolder(state.toAbsolutePath().resolve("media"));
     }
 
     /** The settings of {@code ./dao up}, and the base for tests of the whole platform. */
@@ -66,24 +66,24 @@ public record FleetSettings(
     }
 
     /** Keeps uploaded files in another folder, which all instances of media-service share. */
-    public FleetSettings withFiles(Path folder) {
-        return withVariable(ServiceName.MEDIA_SERVICE, FILES, folder.toString());
+    public FleetSettings withMediaFolder(Path folder) {
+        return withVariable(ServiceName.MEDIA_SERVICE, MEDIA_FOLDER, folder.toString());
     }
 
     public FleetSettings withInstances(ServiceName service, int count) {
         Map<ServiceName, Integer> changed = new EnumMap<>(ServiceName.class);
-        changed.putAll(counts);
+        changed.putAll(instanceCounts);
         changed.put(service, count);
-        return new FleetSettings(root, state, ports, changed, extras, aot, imageTag);
+        return new FleetSettings(root, state, ports, changed, extraVariables, aot, imageTag);
     }
 
     public FleetSettings withVariable(ServiceName service, String name, String value) {
         Map<ServiceName, Map<String, String>> changed = new EnumMap<>(ServiceName.class);
-        changed.putAll(extras);
+        changed.putAll(extraVariables);
         Map<String, String> variables = new LinkedHashMap<>(variablesOf(service));
         variables.put(name, value);
         changed.put(service, Map.copyOf(variables));
-        return new FleetSettings(root, state, ports, counts, changed, aot, imageTag);
+        return new FleetSettings(root, state, ports, instanceCounts, changed, aot, imageTag);
     }
 
     /** Lets the platform send mail through an SMTP server on this machine, at full speed. */
@@ -104,7 +104,8 @@ public record FleetSettings(
     public FleetSettings withChain(Anvil anvil) {
         String prefix = "DAO_CHAINS_" + LocalChain.ID;
         return withVariable(ServiceName.USER_SERVICE, prefix + "_NAME", "Local chain")
-                .withVariable(ServiceName.USER_SERVICE, prefix + "_RPC_URLS", anvil.advancingUrl())
+                .withVariable(
+                        ServiceName.USER_SERVICE, prefix + "_RPC_URLS", anvil.miningProxyUrl())
                 .withVariable(ServiceName.USER_SERVICE, prefix + "_LEAD_SECONDS", "1")
                 .withVariable(ServiceName.USER_SERVICE, prefix + "_CALLS_PER_DAY", "1000000000");
     }
@@ -143,15 +144,22 @@ public record FleetSettings(
     }
 
     public FleetSettings withAot(AotMode mode) {
-        return new FleetSettings(root, state, ports, counts, extras, mode, imageTag);
+        return new FleetSettings(
+                root, state, ports, instanceCounts, extraVariables, mode, imageTag);
     }
 
     /** Runs the images {@code rechain-dao/<service>:<tag>} in containers, to train them. */
     public FleetSettings trainingImages(String tag) {
         return new FleetSettings(
-                        root, state, ports, counts, extras, AotMode.TRAIN, Optional.of(tag))
+                        root,
+                        state,
+                        ports,
+                        instanceCounts,
+                        extraVariables,
+                        AotMode.TRAIN,
+                        Optional.of(tag))
                 // The container does not see the folders of this machine.
-                .withFiles(Path.of("/tmp/media"));
+                .withMediaFolder(Path.of("/tmp/media"));
     }
 
     /** The maximum heap of a service's JVMs; empty for the default. */
@@ -164,11 +172,11 @@ public record FleetSettings(
     }
 
     int count(ServiceName service) {
-        return counts.getOrDefault(service, 1);
+        return instanceCounts.getOrDefault(service, 1);
     }
 
     /** The environment variables of a service besides addresses and passwords. */
     public Map<String, String> variablesOf(ServiceName service) {
-        return extras.getOrDefault(service, Map.of());
+        return extraVariables.getOrDefault(service, Map.of());
     }
 }

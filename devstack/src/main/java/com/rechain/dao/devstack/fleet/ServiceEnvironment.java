@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.fleet;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.devstack.port.InstancePorts;
@@ -25,7 +25,7 @@ final class ServiceEnvironment {
         this.ports = ports;
     }
 
-    Map<String, String> of(ServiceName service, InstancePorts own) {
+    Map<String, String> variablesFor(ServiceName service, InstancePorts own) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("DAO_HTTP_HOST", "127.0.0.1");
         variables.putAll(portVariables(own));
@@ -106,9 +106,9 @@ final class ServiceEnvironment {
 
     private Map<String, String> database(Schema schema) {
         Secrets secrets = backing.secrets();
-        Account owner = SchemaRole.OWNER.accountIn(schema, secrets);
-        Account app = SchemaRole.APP.accountIn(schema, secrets);
-        Account read = SchemaRole.READ.accountIn(schema, secrets);
+        DatabaseAccount owner = SchemaRole.OWNER.accountIn(schema, secrets);
+        DatabaseAccount app = SchemaRole.APP.accountIn(schema, secrets);
+        DatabaseAccount read = SchemaRole.READ.accountIn(schema, secrets);
         return Map.of(
                 "DAO_DB_PRIMARY_URL", backing.primary().jdbcUrl(schema),
                 "DAO_DB_USERNAME", app.name(),

@@ -42,7 +42,7 @@ final class ServiceJvm {
     }
 
     /** The AOT cache for the current build of a service. */
-    static AotCache cache(Path root, ServiceName service, Training training) {
+    static AotCache cache(Path root, ServiceName service, AotCacheKind training) {
         return AotCache.of(root, service, training, OPTIONS);
     }
 
@@ -83,10 +83,10 @@ final class ServiceJvm {
     }
 
     /** The kinds of AOT cache that a service can use, best first. */
-    private Stream<Training> usableTrainings(ServiceName service) {
+    private Stream<AotCacheKind> usableTrainings(ServiceName service) {
         return settings.isShortRun(service)
-                ? Stream.of(Training.FULL, Training.SHORT)
-                : Stream.of(Training.FULL);
+                ? Stream.of(AotCacheKind.FULL, AotCacheKind.SHORT)
+                : Stream.of(AotCacheKind.FULL);
     }
 
     private Optional<String> aotOption(ServiceName service) {

@@ -11,16 +11,16 @@ public interface Progress {
 
     /** Prints lines that the summary of {@code ./dao test} collects. */
     Progress FOR_TESTS =
-            (what, took) ->
+            (step, took) ->
                     System.out.printf(
-                            Locale.ROOT, "%s started in %.1fs%n", what, took.toMillis() / 1000.0);
+                            Locale.ROOT, "%s started in %.1fs%n", step, took.toMillis() / 1000.0);
 
-    void ready(String what, Duration took);
+    void ready(String step, Duration took);
 
     /** Runs a step and reports its end. */
-    default void timed(String what, Runnable work) {
+    default void timed(String step, Runnable work) {
         long begin = System.nanoTime();
         work.run();
-        ready(what, Duration.ofNanos(System.nanoTime() - begin));
+        ready(step, Duration.ofNanos(System.nanoTime() - begin));
     }
 }

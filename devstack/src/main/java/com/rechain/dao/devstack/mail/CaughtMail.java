@@ -68,10 +68,12 @@ record CaughtMail(
 
     /** Whether a recipient has this address; the domain may be Unicode or Punycode. */
     boolean isFor(String address) {
-        return to.stream().map(CaughtMail::readable).anyMatch(readable(address)::equalsIgnoreCase);
+        return to.stream()
+                .map(CaughtMail::withUnicodeDomain)
+                .anyMatch(withUnicodeDomain(address)::equalsIgnoreCase);
     }
 
-    private static String readable(String address) {
+    private static String withUnicodeDomain(String address) {
         int domain = address.lastIndexOf('@') + 1;
         return address.substring(0, domain) + IDN.toUnicode(address.substring(domain));
     }

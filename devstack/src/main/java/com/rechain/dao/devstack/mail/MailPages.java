@@ -73,10 +73,10 @@ final class MailPages implements HttpHandler {
     }
 
     private String json(String query) {
-        return MailJson.of(mailbox.newestFirst().stream().filter(wanted(query)).toList());
+        return MailJson.of(mailbox.newestFirst().stream().filter(filterOf(query)).toList());
     }
 
-    private static Predicate<CaughtMail> wanted(String query) {
+    private static Predicate<CaughtMail> filterOf(String query) {
         if (query.startsWith(RECIPIENT)) {
             String address =
                     URLDecoder.decode(query.substring(RECIPIENT.length()), StandardCharsets.UTF_8);

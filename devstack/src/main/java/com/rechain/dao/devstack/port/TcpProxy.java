@@ -22,7 +22,7 @@ public final class TcpProxy implements AutoCloseable {
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     private volatile int target;
-    private volatile CountDownLatch passable = new CountDownLatch(0);
+    private volatile CountDownLatch unblocked = new CountDownLatch(0);
 
     private TcpProxy(int port, String host, int target, Duration delay) throws IOException {
         this.listener = new ServerSocket(port, 256, InetAddress.ofLiteral(LOOPBACK));
@@ -59,12 +59,12 @@ public final class TcpProxy implements AutoCloseable {
 
     /** Holds back all traffic, even connection closes, like a network that drops packets. */
     public void block() {
-        passable = new CountDownLatch(1);
+        unblocked = new CountDownLatch(1);
     }
 
     /** Delivers the traffic that was held back, as TCP retransmission would. */
     public void unblock() {
-        passable.countDown();
+        unblocked.countDown();
     }
 
     @Override
@@ -111,13 +111,13 @@ public final class TcpProxy implements AutoCloseable {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                passable.await();
+                unblocked.await();
                 if (delay.isPositive()) {
                     Thread.sleep(delay);
                 }
                 out.write(buffer, 0, read);
             }
-            passable.await();
+            unblocked.await();
         } catch (IOException _) {
             // The connection has ended.
         } catch (InterruptedException _) {

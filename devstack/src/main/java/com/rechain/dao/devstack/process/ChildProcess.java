@@ -73,7 +73,7 @@ public final class ChildProcess {
         }
         try {
             Files.createDirectories(spec.logFile().toAbsolutePath().getParent());
-            Files.createDirectories(spec.home());
+            Files.createDirectories(spec.workingDirectory());
             logBegin = Files.exists(spec.logFile()) ? Files.size(spec.logFile()) : 0;
             OrphanGuard.watch(pidFile.path());
             Process process = builder().start();
@@ -122,8 +122,8 @@ public final class ChildProcess {
      * An exception with the name of the process, what happened to it, and the last lines of its
      * log.
      */
-    public LaunchException failure(String what) {
-        return new LaunchException("%s %s. %s".formatted(name(), what, log().quote()));
+    public LaunchException failure(String event) {
+        return new LaunchException("%s %s. %s".formatted(name(), event, log().quote()));
     }
 
     private static void resume(ProcessHandle process) {
@@ -140,7 +140,7 @@ public final class ChildProcess {
         command.addAll(BackgroundPriority.wrap(spec.command(), spec.environment()));
         ProcessBuilder builder =
                 new ProcessBuilder(command)
-                        .directory(spec.home().toFile())
+                        .directory(spec.workingDirectory().toFile())
                         .redirectErrorStream(true)
                         .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.logFile().toFile()));

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /**
  * The log of a child process, read from its end.
  *
- * @param begin the offset at which this run's output starts; earlier bytes are skipped
+ * @param startOffset the offset at which this run's output starts; earlier bytes are skipped
  */
-public record LogFile(Path path, long begin) {
+public record LogFile(Path path, long startOffset) {
     private static final int QUOTED_LINES = 10;
     private static final int TAIL_BYTES = 64 * 1024;
     private static final Pattern STACK_FRAME = Pattern.compile("\\s+(at |\\.\\.\\. \\d+ more).*");
@@ -54,16 +54,16 @@ public record LogFile(Path path, long begin) {
     }
 
     private Stream<String> nonBlank() {
-        return end().lines().filter(line -> !line.isBlank());
+        return readTail().lines().filter(line -> !line.isBlank());
     }
 
-    private String end() {
+    private String readTail() {
         if (!Files.exists(path)) {
             return "";
         }
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             // A log that is shorter than before was replaced.
-            long first = begin > file.length() ? 0 : begin;
+            long first = startOffset > file.length() ? 0 : startOffset;
             long start = Math.max(first, file.length() - TAIL_BYTES);
             byte[] bytes = new byte[(int) (file.length() - start)];
             file.seek(start);

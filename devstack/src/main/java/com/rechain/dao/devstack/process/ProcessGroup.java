@@ -27,7 +27,7 @@ public final class ProcessGroup {
      * Runs a step that needs the processes, and returns its result. Throws an exception with the
      * end of the log as soon as one of them ends, without waiting for the step.
      */
-    public <T> T during(Supplier<T> step) {
+    public <T> T runWhileAlive(Supplier<T> step) {
         CompletableFuture<T> result =
                 CompletableFuture.supplyAsync(step, work -> Thread.ofVirtual().start(work));
         try {

@@ -10,11 +10,15 @@ import java.util.Map;
  * @param name name for users, and of the log and pid file
  * @param command program and arguments
  * @param environment environment variables, in addition to those of the launcher
- * @param home working directory
+ * @param workingDirectory working directory
  * @param state folder for {@code logs/} and {@code run/}
  */
 public record ProcessSpec(
-        String name, List<String> command, Map<String, String> environment, Path home, Path state) {
+        String name,
+        List<String> command,
+        Map<String, String> environment,
+        Path workingDirectory,
+        Path state) {
 
     public ProcessSpec {
         command = List.copyOf(command);

@@ -3,11 +3,11 @@ package com.rechain.dao.devstack.training;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.fleet.AotCache;
+import com.rechain.dao.devstack.fleet.AotCacheKind;
 import com.rechain.dao.devstack.fleet.AotMode;
 import com.rechain.dao.devstack.fleet.Fleet;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.PortPlan;
-import com.rechain.dao.devstack.fleet.Training;
 import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.launch.Progress;
 import com.rechain.dao.devstack.mail.MailCatcher;
@@ -49,13 +49,13 @@ public final class AotTraining {
     }
 
     /** Trains the current build of the services, for use by devstack. */
-    public static AotTraining ofBuild(Workspace workspace, Training training) {
+    public static AotTraining ofBuild(Workspace workspace, AotCacheKind training) {
         return new AotTraining(
                 workspace,
                 settings ->
-                        (training == Training.SHORT ? settings.forShortRun() : settings)
+                        (training == AotCacheKind.SHORT ? settings.forShortRun() : settings)
                                 .withAot(AotMode.TRAIN),
-                (service, cache) -> AotCache.keep(workspace.root(), service, training, cache));
+                (service, cache) -> AotCache.store(workspace.root(), service, training, cache));
     }
 
     /**

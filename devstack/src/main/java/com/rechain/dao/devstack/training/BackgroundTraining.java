@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.training;
 
 import com.rechain.dao.devstack.fleet.AotCache;
-import com.rechain.dao.devstack.fleet.Training;
+import com.rechain.dao.devstack.fleet.AotCacheKind;
 import com.rechain.dao.devstack.process.BackgroundPriority;
 import com.rechain.dao.devstack.process.ChildProcess;
 import com.rechain.dao.devstack.process.ProcessSpec;
@@ -39,7 +39,7 @@ public final class BackgroundTraining implements AutoCloseable {
     public BackgroundTraining(Workspace workspace) {
         this(
                 spec(workspace),
-                () -> AotCache.existsForAll(workspace.root(), Training.FULL),
+                () -> AotCache.existsForAll(workspace.root(), AotCacheKind.FULL),
                 Duration.ofMinutes(2));
     }
 
@@ -74,7 +74,7 @@ public final class BackgroundTraining implements AutoCloseable {
      */
     public static boolean shouldRun(Workspace workspace) {
         return workspace.containers().isEmpty()
-                && !AotCache.existsForAll(workspace.root(), Training.FULL)
+                && !AotCache.existsForAll(workspace.root(), AotCacheKind.FULL)
                 && availableKib() >= MEMORY_KIB;
     }
 

@@ -1,7 +1,7 @@
 package com.rechain.dao.devstack.training;
 
 import com.rechain.dao.devstack.fleet.AotCache;
-import com.rechain.dao.devstack.fleet.Training;
+import com.rechain.dao.devstack.fleet.AotCacheKind;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.ConsoleCommand;
 import com.rechain.dao.devstack.workspace.Workspace;
@@ -46,7 +46,7 @@ public final class TrainCommand extends ConsoleCommand {
     public Integer call() {
         Workspace workspace = Workspace.here();
         if (forTests
-                && Stream.of(Training.values())
+                && Stream.of(AotCacheKind.values())
                         .anyMatch(kind -> AotCache.existsForAll(workspace.root(), kind))) {
             return 0;
         }
@@ -59,7 +59,8 @@ public final class TrainCommand extends ConsoleCommand {
 
     private AotTraining training(Workspace workspace) {
         if (images == null) {
-            return AotTraining.ofBuild(workspace, forTests ? Training.SHORT : Training.FULL);
+            return AotTraining.ofBuild(
+                    workspace, forTests ? AotCacheKind.SHORT : AotCacheKind.FULL);
         }
         Path folder = workspace.state().resolve("aot").resolve("images");
         return AotTraining.ofImages(workspace, images, folder);

@@ -59,7 +59,8 @@ final class TrainingTraffic {
         Instant end = Instant.now().plus(length);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (SignedIn member : members) {
-                threads.execute(() -> new Member(member, script, space).act(end));
+                threads.execute(
+                        () -> new SimulatedMember(member, script, space).sendRequestsUntil(end));
             }
         }
         if (answered.get() < members.size()) {
@@ -71,7 +72,7 @@ final class TrainingTraffic {
     }
 
     /** A member who sends requests about the known proposals. */
-    private final class Member {
+    private final class SimulatedMember {
         private final SignedIn member;
         private final String email;
         private final String password;
@@ -79,14 +80,14 @@ final class TrainingTraffic {
         private String cookie = "";
         private final List<String> proposals = new ArrayList<>();
 
-        Member(SignedIn member, DemoScript script, String space) {
+        SimulatedMember(SignedIn member, DemoScript script, String space) {
             this.member = member;
             this.email = DemoScript.email(member.handle());
             this.password = script.password();
             this.space = space;
         }
 
-        void act(Instant end) {
+        void sendRequestsUntil(Instant end) {
             for (int n = 0; n < CYCLE_LENGTH || Instant.now().isBefore(end); n++) {
                 try {
                     if (step(n).succeeded()) {

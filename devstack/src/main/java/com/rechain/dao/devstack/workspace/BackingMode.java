@@ -69,7 +69,7 @@ public enum BackingMode {
     }
 
     private static BackingMode ofThisMachine(Workspace workspace, BooleanSupplier docker) {
-        Optional<String> obstacle = new Binaries(workspace.binaries()).obstacle();
+        Optional<String> obstacle = new Binaries(workspace.binaries()).unsupportedReason();
         if (obstacle.isPresent() && !docker.getAsBoolean()) {
             throw new LaunchException(
                     obstacle.get() + " Containers can replace them, but " + START_DOCKER);
@@ -78,7 +78,7 @@ public enum BackingMode {
     }
 
     private static void requireEmbedded(Workspace workspace, boolean wantsContainers) {
-        Optional<String> obstacle = new Binaries(workspace.binaries()).obstacle();
+        Optional<String> obstacle = new Binaries(workspace.binaries()).unsupportedReason();
         if (wantsContainers || obstacle.isPresent()) {
             throw new LaunchException(
                     obstacle.map(sentence -> sentence + " ").orElse("")

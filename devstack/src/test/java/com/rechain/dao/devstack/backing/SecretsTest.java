@@ -36,7 +36,7 @@ class SecretsTest {
 
     @Test
     void anAccountDoesNotShowItsPassword() {
-        Account account = SchemaRole.APP.accountIn(Schema.VOTING, Secrets.in(folder));
+        DatabaseAccount account = SchemaRole.APP.accountIn(Schema.VOTING, Secrets.in(folder));
 
         assertThat(account).hasToString("Account[voting_app]");
     }

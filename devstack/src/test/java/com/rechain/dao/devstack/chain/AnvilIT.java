@@ -62,7 +62,7 @@ class AnvilIT {
                     .isEqualTo(
                             chain.rpc(
                                             "personal_sign",
-                                            Encoding.hex(Encoding.utf8("Grüße")),
+                                            EthereumEncoding.hex(EthereumEncoding.utf8("Grüße")),
                                             signer.address())
                                     .asText());
             assertThat(signer.signTypedData(typed))
@@ -104,10 +104,10 @@ class AnvilIT {
     void aContractWalletAcceptsOnlyItsPresentOwner() {
         ContractWallet wallet = ContractWallet.deploy(chain, BEN);
         String check =
-                Encoding.call(
+                EthereumEncoding.call(
                         "isValidSignature(bytes32,bytes)",
-                        Encoding.hex(Signer.hashMessage("yes")),
-                        Encoding.bytes(wallet.signMessage("yes")));
+                        EthereumEncoding.hex(Signer.hashMessage("yes")),
+                        EthereumEncoding.bytes(wallet.signMessage("yes")));
         assertThat(chain.call(wallet.address(), check)).startsWith("0x1626ba7e");
 
         wallet.changeOwner(ADA);
@@ -121,7 +121,7 @@ class AnvilIT {
         long deployed = chain.latest().number();
         long now = Instant.now().getEpochSecond();
 
-        Block seen = new LocalChain(anvil.advancingUrl()).finalized();
+        Block seen = new LocalChain(anvil.miningProxyUrl()).finalized();
 
         assertThat(seen.number()).isGreaterThanOrEqualTo(deployed);
         assertThat(seen.time().getEpochSecond()).isGreaterThanOrEqualTo(now);
@@ -153,8 +153,8 @@ class AnvilIT {
 
     private static BigInteger supplyAt(DemoToken token, Block block) {
         Map<String, String> call =
-                Map.of("to", token.address(), "data", Encoding.call("totalSupply()"));
-        return Encoding.number(
+                Map.of("to", token.address(), "data", EthereumEncoding.call("totalSupply()"));
+        return EthereumEncoding.number(
                 chain.rpc("eth_call", call, Map.of("blockHash", block.hash())).asText());
     }
 }

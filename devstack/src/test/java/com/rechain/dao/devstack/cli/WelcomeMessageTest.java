@@ -3,7 +3,7 @@ package com.rechain.dao.devstack.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.chain.Signer;
-import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.token.DemoTokenHolders;
 import com.rechain.dao.devstack.workspace.Console;
 import com.rechain.dao.devstack.workspace.Workspace;
 import java.io.IOException;
@@ -78,14 +78,14 @@ class WelcomeMessageTest {
                         Signer.demo(1).privateKey(),
                         "/s/tidewatch",
                         "http://127.0.0.1:8545, id 31337",
-                        DemoHolders.TOKEN);
+                        DemoTokenHolders.TOKEN);
     }
 
     @Test
     void aChainWithoutDemoDataHasATokenAndNoCommunity() {
         show(false, "", true);
 
-        assertThat(out.toString()).contains(DemoHolders.TOKEN).doesNotContain("tidewatch");
+        assertThat(out.toString()).contains(DemoTokenHolders.TOKEN).doesNotContain("tidewatch");
     }
 
     @Test

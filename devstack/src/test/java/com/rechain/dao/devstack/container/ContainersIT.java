@@ -37,13 +37,13 @@ class ContainersIT {
                         ContainerSpec.KAFKA,
                         redis.image(),
                         port,
-                        redis.port(),
+                        redis.containerPort(),
                         Optional.of("/data"),
                         Map.of(),
                         List.of("redis-server", "--appendonly", "yes", "--appendfsync", "always"));
         containers = new Containers(state);
         server = new ContainerServer(spec, containers, () -> Redis.answers(port));
-        containers.prepare(Lifetime.TEMPORARY);
+        containers.prepare(ContainerLifetime.TEMPORARY);
         server.start();
         server.awaitReady();
     }
@@ -85,7 +85,7 @@ class ContainersIT {
         containers.deleteData();
 
         assertThat(Docker.run("volume", "ls")).doesNotContain(containers.network());
-        assertThatThrownBy(() -> containers.prepare(Lifetime.PERSISTENT))
+        assertThatThrownBy(() -> containers.prepare(ContainerLifetime.PERSISTENT))
                 .hasMessageStartingWith("Docker no longer has the volumes");
     }
 

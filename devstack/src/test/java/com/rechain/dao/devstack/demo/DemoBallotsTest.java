@@ -3,9 +3,9 @@ package com.rechain.dao.devstack.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.devstack.demo.ProposalScript.Ballots;
+import com.rechain.dao.devstack.demo.ProposalScript.IdenticalBallots;
 import com.rechain.dao.devstack.demo.SpaceScript.Member;
-import com.rechain.dao.devstack.demo.Turnout.Ballot;
+import com.rechain.dao.devstack.demo.VoterRotation.Ballot;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.json.Parsed;
@@ -48,7 +48,7 @@ class DemoBallotsTest {
         }
 
         List<Ballot> ballots() {
-            return Turnout.of(SCRIPT, space, proposal);
+            return VoterRotation.assignBallots(SCRIPT, space, proposal);
         }
 
         /** The own weight of a voter, and what others have given to them. */
@@ -97,7 +97,7 @@ class DemoBallotsTest {
 
         assertThat(system.checkOptions(vote.options(), vote.rules()))
                 .isInstanceOf(Parsed.Accepted.class);
-        for (Ballots equal : vote.proposal().ballots()) {
+        for (IdenticalBallots equal : vote.proposal().ballots()) {
             assertThat(system.check(JSON.valueToTree(equal.choice()), vote.options(), vote.rules()))
                     .isInstanceOf(BallotCheck.Valid.class);
         }

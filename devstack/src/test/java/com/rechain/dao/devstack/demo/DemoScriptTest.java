@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.demo.DemoScript.Person;
 import com.rechain.dao.devstack.demo.ProposalScript.Comment;
-import com.rechain.dao.devstack.demo.SpaceScript.Letter;
 import com.rechain.dao.devstack.demo.SpaceScript.Member;
+import com.rechain.dao.devstack.demo.SpaceScript.MembershipMessage;
 import com.rechain.dao.devstack.demo.picture.Drawing;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -55,7 +55,7 @@ class DemoScriptTest {
         for (SpaceScript space : spaces()) {
             for (ProposalScript proposal : space.proposals()) {
                 if (!proposal.endsSoon()) {
-                    assertThat(Turnout.of(SCRIPT, space, proposal))
+                    assertThat(VoterRotation.assignBallots(SCRIPT, space, proposal))
                             .as(proposal.title())
                             .noneMatch(ballot -> named.contains(ballot.voter()));
                 }
@@ -93,7 +93,7 @@ class DemoScriptTest {
         assertThat(space.roster())
                 .allSatisfy(member -> assertThat(new BigInteger(member.weight())).isPositive());
         assertThat(Stream.of(space.invitations(), space.joinRequests()).flatMap(List::stream))
-                .extracting(Letter::handle)
+                .extracting(MembershipMessage::handle)
                 .doesNotContainAnyElementsOf(handles);
     }
 

@@ -3,9 +3,9 @@ package com.rechain.dao.devstack.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.Redis;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.binaries.Binaries;
@@ -108,7 +108,7 @@ class EmbeddedBackingIT {
 
     @Test
     void anAccountReachesItsOwnSchemaOnly() {
-        Account voting = SchemaRole.APP.accountIn(Schema.VOTING, backing.secrets());
+        DatabaseAccount voting = SchemaRole.APP.accountIn(Schema.VOTING, backing.secrets());
 
         assertThat(backing.primary().accepts(voting, "voting")).isTrue();
         assertThat(backing.primary().accepts(voting, "users")).isFalse();
@@ -116,7 +116,7 @@ class EmbeddedBackingIT {
 
     @Test
     void anAccountWithoutItsPasswordIsRefused() {
-        assertThat(backing.primary().accepts(new Account("root", ""), "")).isFalse();
+        assertThat(backing.primary().accepts(new DatabaseAccount("root", ""), "")).isFalse();
     }
 
     @Test
@@ -191,7 +191,7 @@ class EmbeddedBackingIT {
     }
 
     private static boolean has(Database database, String text) {
-        Account reader = SchemaRole.READ.accountIn(Schema.USERS, backing.secrets());
+        DatabaseAccount reader = SchemaRole.READ.accountIn(Schema.USERS, backing.secrets());
         try (Connection connection = database.connect(reader, "users");
                 Statement sql = connection.createStatement();
                 ResultSet rows =
@@ -202,11 +202,11 @@ class EmbeddedBackingIT {
         }
     }
 
-    private static Account owner() {
+    private static DatabaseAccount owner() {
         return SchemaRole.OWNER.accountIn(Schema.USERS, backing.secrets());
     }
 
-    private static void run(Account account, String statement) {
+    private static void run(DatabaseAccount account, String statement) {
         try {
             execute(backing.primary(), account, statement);
         } catch (SQLException e) {
@@ -214,7 +214,7 @@ class EmbeddedBackingIT {
         }
     }
 
-    private static void execute(Database database, Account account, String statement)
+    private static void execute(Database database, DatabaseAccount account, String statement)
             throws SQLException {
         try (Connection connection = database.connect(account, "users");
                 Statement sql = connection.createStatement()) {

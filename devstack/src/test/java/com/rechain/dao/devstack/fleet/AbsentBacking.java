@@ -1,9 +1,9 @@
 package com.rechain.dao.devstack.fleet;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.devstack.launch.Progress;
@@ -16,12 +16,12 @@ import java.util.Map;
 record AbsentBacking(Path folder) implements BackingServices {
     @Override
     public Database primary() {
-        return new Database(at(1), new Account("root", ""));
+        return new Database(at(1), new DatabaseAccount("root", ""));
     }
 
     @Override
     public Database replica() {
-        return new Database(at(2), new Account("root", ""));
+        return new Database(at(2), new DatabaseAccount("root", ""));
     }
 
     @Override

@@ -56,10 +56,12 @@ class AotCacheTest {
         FleetSettings settings = FleetSettings.of(root, root.resolve("state"), PortPlan.FIXED);
         assertThat(command(settings)).noneMatch(option -> option.contains("AOTCache"));
 
-        ServiceJvm.cache(root, SERVICE, Training.FULL).replaceBy(made("cache"));
+        ServiceJvm.cache(root, SERVICE, AotCacheKind.FULL).replaceBy(made("cache"));
 
         assertThat(command(settings))
-                .contains("-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE, Training.FULL).file());
+                .contains(
+                        "-XX:AOTCache="
+                                + ServiceJvm.cache(root, SERVICE, AotCacheKind.FULL).file());
         assertThat(command(settings.withAot(AotMode.OFF)))
                 .noneMatch(option -> option.contains("AOTCache"));
         assertThat(command(settings.withAot(AotMode.TRAIN)))
@@ -71,7 +73,7 @@ class AotCacheTest {
     }
 
     private AotCache cache(String option) {
-        return AotCache.of(root, SERVICE, Training.FULL, List.of(option));
+        return AotCache.of(root, SERVICE, AotCacheKind.FULL, List.of(option));
     }
 
     private Path made(String content) throws IOException {

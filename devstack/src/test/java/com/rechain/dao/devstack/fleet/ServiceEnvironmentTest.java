@@ -40,7 +40,8 @@ class ServiceEnvironmentTest {
 
     @Test
     void aServiceGetsItsOwnPortsDatabaseAndBroker() {
-        Map<String, String> variables = environment.of(ServiceName.VOTING_SERVICE, VOTING_2);
+        Map<String, String> variables =
+                environment.variablesFor(ServiceName.VOTING_SERVICE, VOTING_2);
 
         assertThat(variables)
                 .containsEntry("DAO_HTTP_PORT", "8131")
@@ -60,7 +61,7 @@ class ServiceEnvironmentTest {
 
     @Test
     void theGatewayKnowsEveryInstanceAndNoDatabase() {
-        Map<String, String> variables = environment.of(ServiceName.GATEWAY, GATEWAY);
+        Map<String, String> variables = environment.variablesFor(ServiceName.GATEWAY, GATEWAY);
 
         assertThat(variables)
                 .containsEntry(
@@ -76,7 +77,7 @@ class ServiceEnvironmentTest {
 
     @Test
     void notificationServiceKnowsTheOthersAndSendsNothingWithoutAnSmtpServer() {
-        assertThat(environment.of(ServiceName.NOTIFICATION_SERVICE, NOTIFICATION))
+        assertThat(environment.variablesFor(ServiceName.NOTIFICATION_SERVICE, NOTIFICATION))
                 .containsEntry("DAO_DB_USERNAME", "notifications_app")
                 .containsEntry("DAO_USER_SERVICE_URL", "http://127.0.0.1:8110")
                 .containsEntry("DAO_PROPOSAL_SERVICE_URL", "http://127.0.0.1:8120")
@@ -99,7 +100,7 @@ class ServiceEnvironmentTest {
     void allInstancesOfMediaServiceShareAFolder() {
         FleetSettings settings = FleetSettings.of(folder, folder, PortPlan.FIXED);
 
-        assertThat(environment.of(ServiceName.MEDIA_SERVICE, MEDIA))
+        assertThat(environment.variablesFor(ServiceName.MEDIA_SERVICE, MEDIA))
                 .containsEntry("DAO_DB_USERNAME", "media_app")
                 .containsEntry("DAO_USER_SERVICE_URL", "http://127.0.0.1:8110")
                 .containsEntry("DAO_PROPOSAL_SERVICE_URL", "http://127.0.0.1:8120");
@@ -120,13 +121,13 @@ class ServiceEnvironmentTest {
 
     @Test
     void passkeysBelongToANameAndNotToAnIpAddress() {
-        assertThat(environment.of(ServiceName.USER_SERVICE, USER))
+        assertThat(environment.variablesFor(ServiceName.USER_SERVICE, USER))
                 .containsEntry("DAO_PUBLIC_URL", "http://localhost:8080");
     }
 
     @Test
     void userServiceKnowsWhereTheOtherPartsOfAPersonsDataAre() {
-        assertThat(environment.of(ServiceName.USER_SERVICE, USER))
+        assertThat(environment.variablesFor(ServiceName.USER_SERVICE, USER))
                 .containsEntry("DAO_PROPOSAL_SERVICE_URL", "http://127.0.0.1:8120")
                 .containsEntry("DAO_VOTING_SERVICE_URL", "http://127.0.0.1:8130")
                 .containsEntry("DAO_NOTIFICATION_SERVICE_URL", "http://127.0.0.1:8140")
@@ -135,22 +136,23 @@ class ServiceEnvironmentTest {
 
     @Test
     void onlyUserServiceCanOpenTheSigningKeys() {
-        assertThat(environment.of(ServiceName.USER_SERVICE, USER))
+        assertThat(environment.variablesFor(ServiceName.USER_SERVICE, USER))
                 .containsKey("DAO_TOKENS_KEY_ENCRYPTION_KEY");
-        assertThat(environment.of(ServiceName.VOTING_SERVICE, VOTING_1))
+        assertThat(environment.variablesFor(ServiceName.VOTING_SERVICE, VOTING_1))
                 .doesNotContainKey("DAO_TOKENS_KEY_ENCRYPTION_KEY");
     }
 
     @Test
     void theSendersOfWebhooksSignThemWithTheSameSecret() {
-        Map<String, String> proposals = environment.of(ServiceName.PROPOSAL_SERVICE, PROPOSAL);
+        Map<String, String> proposals =
+                environment.variablesFor(ServiceName.PROPOSAL_SERVICE, PROPOSAL);
 
         assertThat(proposals).containsKey("DAO_PROPOSAL_WEBHOOK_SECRET");
-        assertThat(environment.of(ServiceName.NOTIFICATION_SERVICE, NOTIFICATION))
+        assertThat(environment.variablesFor(ServiceName.NOTIFICATION_SERVICE, NOTIFICATION))
                 .containsEntry(
                         "DAO_PROPOSAL_WEBHOOK_SECRET",
                         proposals.get("DAO_PROPOSAL_WEBHOOK_SECRET"));
-        assertThat(environment.of(ServiceName.USER_SERVICE, USER))
+        assertThat(environment.variablesFor(ServiceName.USER_SERVICE, USER))
                 .doesNotContainKey("DAO_PROPOSAL_WEBHOOK_SECRET");
     }
 }

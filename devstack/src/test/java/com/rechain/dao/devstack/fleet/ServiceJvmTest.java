@@ -108,7 +108,7 @@ class ServiceJvmTest {
 
     @Test
     void onlyAShortRunUsesTheCacheOfAShortTraining() throws IOException {
-        String option = trained(Training.SHORT);
+        String option = trained(AotCacheKind.SHORT);
 
         assertThat(command(usual().forShortRun())).contains(option, "-XX:TieredStopAtLevel=1");
         assertThat(command(usual())).doesNotContain(option, "-XX:TieredStopAtLevel=1");
@@ -116,15 +116,15 @@ class ServiceJvmTest {
 
     @Test
     void aShortRunPrefersTheCacheOfAFullTraining() throws IOException {
-        String full = trained(Training.FULL);
-        String brief = trained(Training.SHORT);
+        String full = trained(AotCacheKind.FULL);
+        String brief = trained(AotCacheKind.SHORT);
 
         assertThat(command(usual().forShortRun())).contains(full).doesNotContain(brief);
     }
 
     /** Stores a cache, and returns the option that names it. */
-    private String trained(Training training) throws IOException {
-        AotCache.keep(root, SERVICE, training, Files.writeString(root.resolve("made"), "cache"));
+    private String trained(AotCacheKind training) throws IOException {
+        AotCache.store(root, SERVICE, training, Files.writeString(root.resolve("made"), "cache"));
         return "-XX:AOTCache=" + ServiceJvm.cache(root, SERVICE, training).file();
     }
 

@@ -37,7 +37,7 @@ class ProcessGroupTest {
     void aStepReturnsItsResultWhileAllProcessesRun() {
         steady.start();
 
-        assertThat(group.<String>during(() -> "done")).isEqualTo("done");
+        assertThat(group.<String>runWhileAlive(() -> "done")).isEqualTo("done");
     }
 
     @Test
@@ -45,7 +45,7 @@ class ProcessGroupTest {
         CompletableFuture<String> never = new CompletableFuture<>();
 
         assertThatThrownBy(() ->
-                        group.during(() -> {
+                        group.runWhileAlive(() -> {
                             steady.start();
                             broken.start();
                             return never.join();
@@ -61,7 +61,7 @@ class ProcessGroupTest {
         LaunchException failure = new LaunchException("no");
 
         assertThatThrownBy(() ->
-                        group.during(() -> {
+                        group.runWhileAlive(() -> {
                             throw failure;
                         }))
                 .isSameAs(failure);

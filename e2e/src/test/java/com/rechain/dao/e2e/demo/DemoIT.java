@@ -10,7 +10,7 @@ import com.rechain.dao.devstack.demo.DemoData;
 import com.rechain.dao.devstack.demo.DemoScript;
 import com.rechain.dao.devstack.demo.ProposalScript;
 import com.rechain.dao.devstack.demo.SpaceScript;
-import com.rechain.dao.devstack.demo.Turnout;
+import com.rechain.dao.devstack.demo.VoterRotation;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Waiting;
 import java.time.Clock;
@@ -57,7 +57,7 @@ class DemoIT {
             assertThat(result.text("outcome")).as(path).isEqualTo(proposal.outcome());
             assertThat(result.json().at("/result/cast/ballots").asInt())
                     .as(proposal.title())
-                    .isEqualTo(Turnout.of(SCRIPT, space, proposal).size());
+                    .isEqualTo(VoterRotation.assignBallots(SCRIPT, space, proposal).size());
             if (proposal.veto() != null) {
                 Waiting.until(() -> admin.get(path).text("state"), "VETOED"::equals);
             }

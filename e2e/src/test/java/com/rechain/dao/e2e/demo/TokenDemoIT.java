@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
 import com.rechain.dao.devstack.client.Reply;
-import com.rechain.dao.devstack.demo.token.DemoHolders;
+import com.rechain.dao.devstack.demo.token.DemoTokenHolders;
 import com.rechain.dao.devstack.demo.token.TokenDemo;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
@@ -20,7 +20,7 @@ class TokenDemoIT {
     @Test
     void aStartThatWasCutOffIsCompletedWithDelegatesAndSignedBallots() {
         DemoToken token = DemoToken.deploy(Suite.get().chain());
-        DemoHolders.distribute(token);
+        DemoTokenHolders.distribute(token);
         // Votes read balances a second before their start, and the first must see the minting.
         Instant readable = token.chain().latest().time().plusSeconds(2);
         Waiting.until(Instant::now, readable::isBefore);

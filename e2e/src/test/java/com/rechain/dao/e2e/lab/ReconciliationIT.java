@@ -6,13 +6,13 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
-import com.rechain.dao.perf.check.reconcile.DatabaseLedger;
+import com.rechain.dao.perf.check.reconcile.DatabaseStoredWrites;
 import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.check.reconcile.Reconciler;
 import com.rechain.dao.perf.check.reconcile.Reconciliation;
-import com.rechain.dao.perf.lab.community.Community;
+import com.rechain.dao.perf.lab.community.LabCommunity;
 import com.rechain.dao.perf.lab.community.Voter;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.request.RequestLine;
 import com.rechain.dao.perf.scenario.Scenario;
 import java.nio.charset.StandardCharsets;
@@ -48,12 +48,12 @@ class ReconciliationIT {
             "lab-" + Long.toString(ThreadLocalRandom.current().nextLong(1L << 40), 36);
     private final List<RequestLine> writes = new ArrayList<>();
     private EventLog log;
-    private Community community;
+    private LabCommunity community;
 
     @BeforeEach
     void makeCommunity() {
         log = EventLog.fromNow(suite.backing().kafka().address());
-        community = Community.create(anyone, prefix, VOTERS);
+        community = LabCommunity.create(anyone, prefix, VOTERS);
     }
 
     @Test
@@ -99,7 +99,7 @@ class ReconciliationIT {
 
     private Reconciliation compare(Scenario scenario, List<String> proposals) throws SQLException {
         try (Connection primary = suite.backing().primary().connect()) {
-            return new Reconciler(new DatabaseLedger(primary), log.awaitAllEvents(primary))
+            return new Reconciler(new DatabaseStoredWrites(primary), log.awaitAllEvents(primary))
                     .compare(
                             scenario,
                             prefix + "-00",
@@ -110,7 +110,7 @@ class ReconciliationIT {
     }
 
     private static boolean isOf(Scenario scenario, String step) {
-        return scenario.leads(step) || scenario == Scenario.PROPOSAL && step.equals("publish");
+        return scenario.isMainStep(step) || scenario == Scenario.PROPOSAL && step.equals("publish");
     }
 
     private void register(String handle) {
@@ -125,7 +125,7 @@ class ReconciliationIT {
                                 "displayName",
                                 handle,
                                 "password",
-                                Space.PASSWORD));
+                                LoadTestSpace.PASSWORD));
         // The second registration of a handle is refused, so only the first is noted.
         if (reply.succeeded()) {
             note("register", reply, reply.text("id"), handle);

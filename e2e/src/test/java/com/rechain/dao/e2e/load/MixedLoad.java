@@ -56,7 +56,7 @@ public final class MixedLoad {
 
     private CompletableFuture<LoadResult> start(Duration duration) {
         return CompletableFuture.supplyAsync(
-                () -> run(piece -> piece.took().compareTo(duration) >= 0),
+                () -> run(piece -> piece.totalDuration().compareTo(duration) >= 0),
                 Executors.newVirtualThreadPerTaskExecutor());
     }
 
@@ -97,7 +97,7 @@ public final class MixedLoad {
         try (OpenLoop loop = generator()) {
             Waiting.until(
                     () -> piece(loop),
-                    piece -> piece.failed() == 0 && piece.millis(99) < WARM_MILLIS);
+                    piece -> piece.failed() == 0 && piece.percentileMillis(99) < WARM_MILLIS);
         }
     }
 
@@ -134,9 +134,9 @@ public final class MixedLoad {
                         result.sent(),
                         result.failed(),
                         result.statuses(),
-                        result.millis(50),
-                        result.millis(99),
-                        result.millis(100));
+                        result.percentileMillis(50),
+                        result.percentileMillis(99),
+                        result.percentileMillis(100));
     }
 
     private PlannedRequest request(long number) {

@@ -80,7 +80,7 @@ class RateLimitsPageTest {
         "reminders, notification-service, Reminders, MIN_INTERVAL = Duration.ofHours(%2$s);",
         "running requests, gateway, AccountConcurrencyLimit, MAX_RUNNING = %s;",
         "waiting requests, gateway, AccountConcurrencyLimit, MAX_WAITING = %s;",
-        "reports, gateway, ReportLimit, PER_MINUTE = %s;"
+        "reports, gateway, BrowserReportLimit, PER_MINUTE = %s;"
     })
     void aFixedLimitIsThatOfTheCode(String counts, String module, String type, String constant) {
         Row row =

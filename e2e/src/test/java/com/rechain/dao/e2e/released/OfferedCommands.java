@@ -41,7 +41,7 @@ final class OfferedCommands {
         commands.add("./dao secret", quoted("verify/SecretMain.java", "vote|open|--[a-z-]+"));
         commands.add("./dao tally", quoted("cli", "--[a-z-]+"));
         // Options lists further flags in one string, separated by spaces.
-        quoted("cli/Options.java", "(?: ?--[a-z][a-z-]*+)+")
+        quoted("cli/TallyOptions.java", "(?: ?--[a-z][a-z-]*+)+")
                 .forEach(list -> commands.add("./dao tally", flags(list)));
         CommandLine backup = new CommandLine(BackupMain.class);
         commands.add(backup.getCommandName(), backup);

@@ -1,6 +1,6 @@
 package com.rechain.dao.e2e.released;
 
-import static com.rechain.dao.test.contract.ListedValues.OPEN_ENUM;
+import static com.rechain.dao.test.contract.OpenEnumEnforcer.OPEN_ENUM;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;

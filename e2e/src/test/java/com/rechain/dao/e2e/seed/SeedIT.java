@@ -12,7 +12,7 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.perf.check.Checks;
+import com.rechain.dao.perf.check.DataChecks;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.platform.PlatformDatabases;
 import com.rechain.dao.perf.queries.QueryReview;
@@ -101,7 +101,7 @@ class SeedIT {
 
     private boolean holds() {
         try {
-            return new Checks(target, System.out).run();
+            return new DataChecks(target, System.out).run();
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
@@ -157,7 +157,7 @@ class SeedIT {
 
             boolean holds;
             try (PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8)) {
-                holds = new Checks(target, out).run();
+                holds = new DataChecks(target, out).run();
             } finally {
                 statement.executeUpdate(counter.formatted("-"));
             }

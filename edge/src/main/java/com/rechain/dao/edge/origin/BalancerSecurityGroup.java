@@ -39,7 +39,7 @@ final class BalancerSecurityGroup {
                 .ipProtocol("tcp")
                 .fromPort(443)
                 .toPort(443)
-                .sourcePrefixListId(network.cloudFront())
+                .sourcePrefixListId(network.cloudFrontPrefixListId())
                 .build();
     }
 
@@ -49,7 +49,7 @@ final class BalancerSecurityGroup {
                 .ipProtocol("tcp")
                 .fromPort(port)
                 .toPort(port)
-                .cidrIp(network.range())
+                .cidrIp(network.cidrBlock())
                 .build();
     }
 }

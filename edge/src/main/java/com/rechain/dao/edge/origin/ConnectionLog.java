@@ -41,7 +41,7 @@ final class ConnectionLog {
     }
 
     /** The bucket policy, which must exist before the load balancer is created. */
-    Construct permission() {
+    Construct bucketPolicy() {
         return bucket.getPolicy();
     }
 }

@@ -39,7 +39,7 @@ final class LoadBalancer {
                         .securityGroups(List.of(securityGroup))
                         .loadBalancerAttributes(attributes(log))
                         .build();
-        balancer.getNode().addDependency(log.permission());
+        balancer.getNode().addDependency(log.bucketPolicy());
     }
 
     String arn() {

@@ -7,4 +7,8 @@ import java.util.List;
  *
  * @param publicSubnetIds public subnets in at least two zones
  */
-record Network(String vpcId, String range, List<String> publicSubnetIds, String cloudFront) {}
+record Network(
+        String vpcId,
+        String cidrBlock,
+        List<String> publicSubnetIds,
+        String cloudFrontPrefixListId) {}

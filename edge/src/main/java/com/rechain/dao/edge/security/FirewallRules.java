@@ -60,7 +60,7 @@ final class FirewallRules {
     }
 
     /** Blocks an IP address that sends more than {@code limit} matching requests a minute. */
-    static RuleProperty perMinute(
+    static RuleProperty rateLimitPerMinute(
             int priority, String name, int limit, StatementProperty requests) {
         RateBasedStatementProperty rate =
                 RateBasedStatementProperty.builder()
@@ -93,12 +93,13 @@ final class FirewallRules {
     }
 
     /** Compares {@code field} with {@code text}, with a WAF constraint such as EXACTLY. */
-    static StatementProperty matches(FieldToMatchProperty field, String how, String text) {
+    static StatementProperty matches(
+            FieldToMatchProperty field, String positionalConstraint, String text) {
         return StatementProperty.builder()
                 .byteMatchStatement(
                         ByteMatchStatementProperty.builder()
                                 .fieldToMatch(field)
-                                .positionalConstraint(how)
+                                .positionalConstraint(positionalConstraint)
                                 .searchString(text)
                                 .textTransformations(UNCHANGED)
                                 .build())

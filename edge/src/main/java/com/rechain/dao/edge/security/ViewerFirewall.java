@@ -68,12 +68,13 @@ public final class ViewerFirewall {
     /** The limits are high, because a hall with 500 members shares one IP address. */
     private static List<RuleProperty> rules() {
         return List.of(
-                FirewallRules.perMinute(0, "SignInRate", 1_500, SIGN_INS),
-                FirewallRules.perMinute(1, "RegistrationRate", 60, REGISTRATIONS),
+                FirewallRules.rateLimitPerMinute(0, "SignInRate", 1_500, SIGN_INS),
+                FirewallRules.rateLimitPerMinute(1, "RegistrationRate", 60, REGISTRATIONS),
                 // A page with a running vote sends a request per second, after it has loaded.
-                FirewallRules.perMinute(2, "RequestRate", 60_000, FirewallRules.not(PICTURES)),
+                FirewallRules.rateLimitPerMinute(
+                        2, "RequestRate", 60_000, FirewallRules.not(PICTURES)),
                 // A page can show dozens of pictures, which the browser then keeps.
-                FirewallRules.perMinute(3, "PictureRate", 30_000, PICTURES),
+                FirewallRules.rateLimitPerMinute(3, "PictureRate", 30_000, PICTURES),
                 FirewallRules.managed(4, "AWSManagedRulesAmazonIpReputationList"),
                 // These rules inspect the content of requests. They only count: proposals and
                 // searches may quote anything, even a script, which is stored as text and never

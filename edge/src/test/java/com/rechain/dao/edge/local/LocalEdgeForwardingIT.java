@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.edge.local.CountingOrigin.Request;
 import com.rechain.dao.edge.local.CountingOrigin.Response;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import java.io.InputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -24,7 +24,7 @@ class LocalEdgeForwardingIT extends LocalEdgeFixture {
         String path = "/sign-in/callback?" + code;
         origin.respond(
                 path,
-                Response.of("on", Caching.NO_STORE)
+                Response.of("on", CacheControlValues.NO_STORE)
                         .status(303)
                         .with("Location", "/signing-in#" + code));
 
@@ -37,7 +37,7 @@ class LocalEdgeForwardingIT extends LocalEdgeFixture {
         String path = proposal + "/stream";
         origin.respond(
                 path,
-                Response.of("data: 1\n\n", Caching.NO_STORE)
+                Response.of("data: 1\n\n", CacheControlValues.NO_STORE)
                         .with("Content-Type", "text/event-stream")
                         .after(end));
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.edge.local.CountingOrigin.Response;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
@@ -78,12 +78,16 @@ class LocalEdgeIT extends LocalEdgeFixture {
 
     @Test
     void aStaleResponseIsSentWhileANewOneIsFetched() {
-        origin.respond(proposal, Response.of("old", Caching.FOR_EVERYONE).with("ETag", "\"1\""));
+        origin.respond(
+                proposal,
+                Response.of("old", CacheControlValues.FOR_EVERYONE).with("ETag", "\"1\""));
         assertThat(get(proposal).body()).isEqualTo("old");
         CountDownLatch slow = new CountDownLatch(1);
         origin.respond(
                 proposal,
-                Response.of("new", Caching.FOR_EVERYONE).with("ETag", "\"2\"").after(slow));
+                Response.of("new", CacheControlValues.FOR_EVERYONE)
+                        .with("ETag", "\"2\"")
+                        .after(slow));
 
         HttpResponse<String> stale =
                 await().until(() -> get(proposal), response -> cache(response).equals("STALE"));
@@ -97,7 +101,9 @@ class LocalEdgeIT extends LocalEdgeFixture {
 
     @Test
     void anUnchangedResponseIsRevalidatedByItsEntityTag() {
-        origin.respond(proposal, Response.of("same", Caching.FOR_EVERYONE).with("ETag", "\"1\""));
+        origin.respond(
+                proposal,
+                Response.of("same", CacheControlValues.FOR_EVERYONE).with("ETag", "\"1\""));
         get(proposal);
 
         await().until(() -> get(proposal), response -> cache(response).equals("STALE"));
@@ -111,7 +117,7 @@ class LocalEdgeIT extends LocalEdgeFixture {
     @Test
     void aStaleResponseIsSentDuringAnOutage() {
         String briefly = "public, max-age=1, stale-if-error=300";
-        assertThat(Caching.FOR_EVERYONE).contains("stale-if-error=300");
+        assertThat(CacheControlValues.FOR_EVERYONE).contains("stale-if-error=300");
         origin.respond(proposal, Response.of("old", briefly));
         get(proposal);
         origin.respond(proposal, Response.of("", "no-store").status(CountingOrigin.CLOSED));
@@ -154,15 +160,16 @@ class LocalEdgeIT extends LocalEdgeFixture {
 
     @Test
     void theQueryIsPartOfTheKey() {
-        origin.respond(proposal + "?limit=1", Response.of("one", Caching.FOR_EVERYONE));
-        origin.respond(proposal + "?limit=2", Response.of("two", Caching.FOR_EVERYONE));
+        origin.respond(proposal + "?limit=1", Response.of("one", CacheControlValues.FOR_EVERYONE));
+        origin.respond(proposal + "?limit=2", Response.of("two", CacheControlValues.FOR_EVERYONE));
 
         assertThat(get(proposal + "?limit=1").body()).isEqualTo("one");
         assertThat(get(proposal + "?limit=2").body()).isEqualTo("two");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Caching.FOR_THE_CALLER, Caching.NO_STORE, "no-store"})
+    @ValueSource(
+            strings = {CacheControlValues.FOR_THE_CALLER, CacheControlValues.NO_STORE, "no-store"})
     void onlyPublicResponsesAreCached(String cacheControl) {
         origin.respond(proposal, Response.of("mine", cacheControl));
 
@@ -193,7 +200,7 @@ class LocalEdgeIT extends LocalEdgeFixture {
 
     @Test
     void noCookieReachesTheOriginOnCachedPaths() {
-        origin.respond(proposal, Response.of("open", Caching.FOR_EVERYONE));
+        origin.respond(proposal, Response.of("open", CacheControlValues.FOR_EVERYONE));
 
         get(proposal, "Cookie", "session=1");
 

@@ -26,12 +26,12 @@ public final class ChannelListener {
 
     private final Vertx vertx;
     private final Redis redis;
-    private final List<Subscriber> subscribers;
+    private final List<ChannelSubscriber> subscribers;
     private @Nullable Context context;
     private @Nullable Subscription current;
     private long timer = -1;
 
-    public ChannelListener(Vertx vertx, Redis redis, List<Subscriber> subscribers) {
+    public ChannelListener(Vertx vertx, Redis redis, List<ChannelSubscriber> subscribers) {
         this.vertx = vertx;
         this.redis = redis;
         this.subscribers = List.copyOf(subscribers);
@@ -46,7 +46,7 @@ public final class ChannelListener {
 
     public void stop() {
         vertx.cancelTimer(timer);
-        subscribers.forEach(Subscriber::stop);
+        subscribers.forEach(ChannelSubscriber::stop);
         if (current != null) {
             current.end();
         }
@@ -62,7 +62,7 @@ public final class ChannelListener {
             current = new Subscription();
             current.begin();
         } else {
-            subscribers.forEach(Subscriber::everySecond);
+            subscribers.forEach(ChannelSubscriber::everySecond);
             redis.send(
                             Request.cmd(Command.PUBLISH)
                                     .arg(subscribers.getFirst().channel())
@@ -133,14 +133,14 @@ public final class ChannelListener {
             }
             lastReceivedNanos = System.nanoTime();
             String channel = push.get(1).toString();
-            for (Subscriber subscriber : subscribers) {
+            for (ChannelSubscriber subscriber : subscribers) {
                 if (subscriber.channel().equals(channel)) {
                     dispatch(push, subscriber);
                 }
             }
         }
 
-        private void dispatch(Response push, Subscriber subscriber) {
+        private void dispatch(Response push, ChannelSubscriber subscriber) {
             switch (push.get(0).toString()) {
                 case "subscribe" -> {
                     subscribed = true;

@@ -37,13 +37,13 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
                             rows.isEmpty() ? List.of() : rows.getFirst(),
                             rows.stream().skip(1).toList());
             case PICTURE -> {
-                if (!addPicture(PictureBox.FIGURE, uploads, pictures)) {
+                if (!addPicture(PrintSize.FIGURE, uploads, pictures)) {
                     addUserText("Normal", text);
                 }
             }
             case PROFILE -> {
                 addUserText("Heading3", text);
-                addPicture(PictureBox.PORTRAIT, uploads, pictures);
+                addPicture(PrintSize.PORTRAIT, uploads, pictures);
             }
             case QR_CODE -> rows.forEach(row -> addQrCode(row, pictures));
             case SIGNATURES -> addSignatures(rows);
@@ -56,7 +56,7 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
 
     /** Adds user-written text in its own direction, which may differ from the document's. */
     private void addUserText(String style, String text) {
-        int leftToRightMajority = Xhtml.rightwardLetters(text);
+        int leftToRightMajority = Xhtml.leftToRightMajority(text);
         addParagraph(
                 body,
                 style,
@@ -78,10 +78,10 @@ record DocxBlock(DocxElement body, Block block, boolean isRightToLeft, boolean k
     }
 
     /** Adds the picture; false if the block has none or the caller may not read it. */
-    private boolean addPicture(PictureBox box, Map<String, byte[]> uploads, DocxPictures pictures) {
+    private boolean addPicture(PrintSize box, Map<String, byte[]> uploads, DocxPictures pictures) {
         String key = block.picture();
         byte[] jpeg = key == null ? null : uploads.get(key);
-        PictureBox size = key == null ? null : box.fit(key).orElse(null);
+        PrintSize size = key == null ? null : box.fit(key).orElse(null);
         if (key == null || jpeg == null || size == null) {
             return false;
         }

@@ -18,18 +18,18 @@ final class DocxPictures {
     void drawQrCode(DocxElement paragraph, String address, String description) {
         String file = "code" + files.size() + ".png";
         files.put(file, QrPicture.png(address));
-        draw(paragraph, file, new PictureBox(24, 24), description);
+        draw(paragraph, file, new PrintSize(24, 24), description);
     }
 
     /** Draws an uploaded picture. Its file is stored once, however often it is drawn. */
     void drawUpload(
-            DocxElement paragraph, String key, byte[] jpeg, PictureBox size, String description) {
+            DocxElement paragraph, String key, byte[] jpeg, PrintSize size, String description) {
         String file = "picture-" + key + ".jpeg";
         files.put(file, jpeg);
         draw(paragraph, file, size, description);
     }
 
-    private void draw(DocxElement paragraph, String file, PictureBox size, String description) {
+    private void draw(DocxElement paragraph, String file, PrintSize size, String description) {
         long width = Math.round(size.width() * UNITS_PER_MILLIMETRE);
         long height = Math.round(size.height() * UNITS_PER_MILLIMETRE);
         drawingCount++;

@@ -118,18 +118,18 @@ final class PdfMarkup {
     /** Adds a portrait, and returns the container for the blocks beside it. */
     private Element addProfile(Element parent, Block block) {
         Element row = div(parent, "person together");
-        boolean hasPortrait = picture(div(row, "aside"), block, PictureBox.PORTRAIT).isPresent();
+        boolean hasPortrait = picture(div(row, "aside"), block, PrintSize.PORTRAIT).isPresent();
         return div(row, hasPortrait ? "beside" : "");
     }
 
     private Element figure(Element figure, Block block) {
-        if (picture(figure, block, PictureBox.FIGURE).isEmpty()) {
+        if (picture(figure, block, PrintSize.FIGURE).isEmpty()) {
             add(figure, "p", block.textOrNone());
         }
         return figure;
     }
 
-    private Optional<Element> picture(Element parent, Block block, PictureBox box) {
+    private Optional<Element> picture(Element parent, Block block, PrintSize box) {
         return Optional.ofNullable(block.picture())
                 .filter(pictures::contains)
                 .flatMap(box::fit)

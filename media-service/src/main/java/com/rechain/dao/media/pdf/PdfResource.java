@@ -1,6 +1,6 @@
 package com.rechain.dao.media.pdf;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
@@ -30,10 +30,10 @@ public class PdfResource {
     private static final String DOCX =
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
-    private final Pdfs pdfs;
+    private final DocumentGenerator pdfs;
     private final CurrentCaller caller;
 
-    PdfResource(Pdfs pdfs, CurrentCaller caller) {
+    PdfResource(DocumentGenerator pdfs, CurrentCaller caller) {
         this.pdfs = pdfs;
         this.caller = caller;
     }
@@ -65,7 +65,7 @@ public class PdfResource {
                         HttpHeaders.CONTENT_DISPOSITION,
                         "attachment; filename=\"document.%s\""
                                 .formatted(request.isDocx() ? "docx" : "pdf"))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 }

@@ -35,7 +35,7 @@ final class Typesetter {
         withFonts()
                 .usePdfUaAccessibility(true)
                 .useUnicodeBidiSplitter(new ICUBidiSplitter.ICUBidiSplitterFactory())
-                .useUnicodeBidiReorderer(new TextLayer.Shaper())
+                .useUnicodeBidiReorderer(new PdfTextLayer.Shaper())
                 .defaultTextDirection(
                         request.runsRightToLeft() ? TextDirection.RTL : TextDirection.LTR)
                 .useProtocolsStreamImplementation(
@@ -44,7 +44,7 @@ final class Typesetter {
                 .withW3cDocument(PdfMarkup.of(request, pictures.keySet(), style()), null)
                 .toStream(pdf)
                 .run();
-        return TextLayer.repair(pdf.toByteArray(), request.runsRightToLeft());
+        return PdfTextLayer.repair(pdf.toByteArray(), request.runsRightToLeft());
     }
 
     private record PictureStream(Map<String, byte[]> pictures, String address) implements FSStream {

@@ -18,12 +18,13 @@ final class Xhtml {
     static Element add(Node parent, String name, String text) {
         Element element = add(parent, name);
         element.setTextContent(printable(text));
-        int leftToRightMajority = rightwardLetters(text);
+        int leftToRightMajority = leftToRightMajority(text);
         if (leftToRightMajority != 0) {
             element.setAttribute("dir", leftToRightMajority > 0 ? "ltr" : "rtl");
         }
         if (hasRightToLeft(text)) {
-            // The typesetter copies the title attribute to the PDF tag, where TextLayer reads it.
+            // The typesetter copies the title attribute to the PDF tag, where PdfTextLayer reads
+            // it.
             element.setAttribute("title", text.replaceAll("[\\p{Cc}\\p{Cs}\\u2066-\\u2069]", ""));
         }
         return element;
@@ -43,7 +44,7 @@ final class Xhtml {
     }
 
     /** Left-to-right letters minus right-to-left letters, ignoring bidi isolates. */
-    static int rightwardLetters(String text) {
+    static int leftToRightMajority(String text) {
         return text.replaceAll("\\u2068[^\\u2069]*\\u2069", "")
                 .codePoints()
                 .map(Xhtml::direction)
@@ -58,7 +59,7 @@ final class Xhtml {
     static String printable(String text) {
         return text.replaceAll("[\\p{Cc}\\p{Cs}\\uFFFE\\uFFFF]", " ")
                 .replaceAll("[\\u064B-\\u0652]", "")
-                .replace(TextLayer.HIDDEN_LAM, "");
+                .replace(PdfTextLayer.HIDDEN_LAM, "");
     }
 
     private static int direction(int letter) {

@@ -6,7 +6,7 @@ import com.rechain.dao.media.storage.file.FileView;
 import com.rechain.dao.media.storage.space.SpaceAccess;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.UploadSlots;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -114,7 +114,9 @@ public class PartResource {
                         withOffset(
                                 Response.noContent()
                                         .header(UploadHeaders.LENGTH, upload.length())
-                                        .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE),
+                                        .header(
+                                                HttpHeaders.CACHE_CONTROL,
+                                                CacheControlValues.NO_STORE),
                                 partialUploads.offset(upload),
                                 upload.hash() != null))
                 .orElseGet(PartResource::uploadNotFound);

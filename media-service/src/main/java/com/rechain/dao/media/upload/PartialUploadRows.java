@@ -15,9 +15,9 @@ final class PartialUploadRows {
             "INSERT INTO upload (id, account_id, space_id, name, length, created_at) VALUES (?, ?, ?, ?, ?, ?)";
     private static final String FIND =
             "SELECT id, account_id, space_id, name, length, hash FROM upload WHERE id = ? AND account_id = ?";
-    private static final String OPEN =
+    private static final String SELECT_INCOMPLETE =
             "SELECT id FROM upload WHERE account_id = ? AND hash IS NULL ORDER BY id DESC LIMIT 1000 OFFSET ?";
-    private static final String OLD =
+    private static final String SELECT_OLDER =
             "SELECT id FROM upload WHERE created_at < ? ORDER BY created_at LIMIT ?";
 
     private PartialUploadRows() {}
@@ -48,15 +48,15 @@ final class PartialUploadRows {
     /** The incomplete uploads of a person, without the newest {@code kept} ones. */
     static List<UUID> findIncomplete(Connection connection, UUID accountId, int kept)
             throws SQLException {
-        return Sql.of(OPEN).with(accountId, kept).ids(connection);
+        return Sql.of(SELECT_INCOMPLETE).with(accountId, kept).ids(connection);
     }
 
     static List<UUID> findOlderThan(Connection connection, Instant before, int max)
             throws SQLException {
-        return Sql.of(OLD).with(before, max).ids(connection);
+        return Sql.of(SELECT_OLDER).with(before, max).ids(connection);
     }
 
-    static int complete(Connection connection, UUID id, String hash) throws SQLException {
+    static int markComplete(Connection connection, UUID id, String hash) throws SQLException {
         return Sql.of("UPDATE upload SET hash = ? WHERE id = ?").with(hash, id).update(connection);
     }
 

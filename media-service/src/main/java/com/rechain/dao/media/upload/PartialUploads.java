@@ -1,12 +1,12 @@
 package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.MediaConfig;
-import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.media.storage.content.ContentDeletionQueue;
 import com.rechain.dao.media.storage.store.UploadParts;
 import com.rechain.dao.media.upload.PartOutcome.Continued;
 import com.rechain.dao.media.upload.PartOutcome.Mismatch;
 import com.rechain.dao.media.upload.PartOutcome.TooLong;
-import com.rechain.dao.media.upload.Uploads.Received;
+import com.rechain.dao.media.upload.UploadService.ReceivedFile;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.TemporaryFile;
 import com.rechain.dao.platform.id.Ids;
@@ -33,18 +33,18 @@ public class PartialUploads {
 
     private final Primary primary;
     private final UploadParts parts;
-    private final DiscardedContents discarded;
+    private final ContentDeletionQueue discarded;
     private final BodyReceiver receiver;
-    private final Uploads uploads;
+    private final UploadService uploads;
     private final MediaConfig config;
     private final Clock clock;
 
     PartialUploads(
             Primary primary,
             UploadParts parts,
-            DiscardedContents discarded,
+            ContentDeletionQueue discarded,
             BodyReceiver receiver,
-            Uploads uploads,
+            UploadService uploads,
             MediaConfig config,
             Clock clock) {
         this.primary = primary;
@@ -137,7 +137,7 @@ public class PartialUploads {
             long length = parts.join(upload.id(), whole.path());
             UploadOutcome outcome =
                     uploads.accept(
-                            new Received(
+                            new ReceivedFile(
                                     upload.accountId(),
                                     upload.spaceId(),
                                     upload.name(),
@@ -153,7 +153,7 @@ public class PartialUploads {
     }
 
     private void finish(UUID id, String hash) {
-        primary.call(connection -> PartialUploadRows.complete(connection, id, hash));
+        primary.call(connection -> PartialUploadRows.markComplete(connection, id, hash));
         discarded.add(id);
     }
 

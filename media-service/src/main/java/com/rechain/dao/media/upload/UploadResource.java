@@ -2,12 +2,12 @@ package com.rechain.dao.media.upload;
 
 import com.rechain.dao.media.storage.file.FileView;
 import com.rechain.dao.media.storage.space.SpaceAccess;
-import com.rechain.dao.media.upload.Uploads.Received;
+import com.rechain.dao.media.upload.UploadService.ReceivedFile;
 import com.rechain.dao.media.upload.body.BodyReceiver;
 import com.rechain.dao.media.upload.body.FileName;
 import com.rechain.dao.media.upload.body.TemporaryFile;
 import com.rechain.dao.media.upload.body.UploadSlots;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 public class UploadResource {
-    private final Uploads uploads;
+    private final UploadService uploads;
     private final PartialUploads partialUploads;
     private final BodyReceiver receiver;
     private final UploadSlots slots;
@@ -53,7 +53,7 @@ public class UploadResource {
     private final CurrentCaller caller;
 
     UploadResource(
-            Uploads uploads,
+            UploadService uploads,
             PartialUploads partialUploads,
             BodyReceiver receiver,
             UploadSlots slots,
@@ -157,7 +157,7 @@ public class UploadResource {
                 receiver.closeAfterAnswer();
                 return ProblemResponses.of(UploadProblems.tooLarge());
             }
-            Received received = new Received(userId, spaceId, name, file.path(), length);
+            ReceivedFile received = new ReceivedFile(userId, spaceId, name, file.path(), length);
             return answer(metrics.measure(() -> uploads.accept(received)));
         }
     }
@@ -179,7 +179,7 @@ public class UploadResource {
                     Created.at("/api/v1/uploads/" + upload.id())
                             .header(UploadHeaders.COMPLETE, UploadHeaders.NO)
                             .header(UploadHeaders.OFFSET, offset)
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                             .build();
             case PartOutcome.Mismatch(long offset) ->
                     throw new IllegalStateException("A new upload has " + offset + " bytes");
@@ -206,7 +206,7 @@ public class UploadResource {
         return switch (outcome) {
             case UploadOutcome.Stored(var file) ->
                     Created.at("/api/v1/uploads/" + file.id())
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                             .entity(FileView.of(file))
                             .type(MediaType.APPLICATION_JSON)
                             .build();

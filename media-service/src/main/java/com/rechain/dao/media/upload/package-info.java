@@ -1,7 +1,7 @@
 /**
- * Receives files. {@link com.rechain.dao.media.upload.Uploads} checks and stores a complete file.
- * {@link com.rechain.dao.media.upload.PartialUploads} collects the parts of a resumable upload,
- * following the IETF draft "Resumable Uploads for HTTP".
+ * Receives files. {@link com.rechain.dao.media.upload.UploadService} checks and stores a complete
+ * file. {@link com.rechain.dao.media.upload.PartialUploads} collects the parts of a resumable
+ * upload, following the IETF draft "Resumable Uploads for HTTP".
  */
 @NullMarked
 package com.rechain.dao.media.upload;

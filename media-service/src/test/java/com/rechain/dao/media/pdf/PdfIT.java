@@ -72,7 +72,7 @@ class PdfIT {
 
     @Test
     void aDocumentAboveTheLimitsIsRefused() {
-        send(person(), Collections.nCopies(Pdfs.MAX_TEXTS + 1, PARAGRAPH))
+        send(person(), Collections.nCopies(DocumentGenerator.MAX_TEXTS + 1, PARAGRAPH))
                 .statusCode(413)
                 .body("detail", containsString("8000 blocks and cells"));
     }

@@ -90,13 +90,13 @@ class UploadIT {
                 .post(Uploader.PATH)
                 .then()
                 .statusCode(401);
-        users.goAway();
+        users.startOutage();
         try {
             member.sends(space.id(), "a.png", picture)
                     .statusCode(503)
                     .body("code", equalTo("membership-unknown"));
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

@@ -54,7 +54,7 @@ public record SpaceWebhookRequest(
         return new WebhookView(
                 before.id(),
                 before.spaceId(),
-                newChatUrl(before) == null ? url : ChatAddress.masked(url),
+                newChatUrl(before) == null ? url : ChatUrlMask.masked(url),
                 chosen,
                 Objects.requireNonNullElse(locale, before.locale()),
                 events.stream().sorted().toList(),
@@ -74,7 +74,7 @@ public record SpaceWebhookRequest(
     Optional<FieldError> chatError(WebhookView before) {
         boolean isChat = formatAfter(before).isChat();
         if ((isChat || before.format().isChat())
-                && ChatAddress.isMasked(url)
+                && ChatUrlMask.isMasked(url)
                 && !keepsChatUrl(before)) {
             return Optional.of(
                     new FieldError(

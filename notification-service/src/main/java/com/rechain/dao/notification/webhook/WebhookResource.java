@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook;
 
 import com.rechain.dao.notification.NotificationProblem;
 import com.rechain.dao.platform.cache.response.EntityTag;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -70,8 +70,8 @@ public class WebhookResource {
     public Response list(@PathParam("spaceId") UUID spaceId) {
         return refusal(spaceId)
                 .orElseGet(() ->
-                        Response.ok(new WebhookList(webhooks.of(spaceId)))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                        Response.ok(new WebhookList(webhooks.listOfSpace(spaceId)))
+                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                                 .build());
     }
 
@@ -205,7 +205,7 @@ public class WebhookResource {
     private static Response ok(WebhookView webhook) {
         return Response.ok(webhook)
                 .header(HttpHeaders.ETAG, new EntityTag(webhook.version()).header())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

@@ -44,7 +44,7 @@ final class WebhookRows {
 
     private WebhookRows() {}
 
-    static List<WebhookView> of(Connection connection, UUID spaceId) throws SQLException {
+    static List<WebhookView> listOfSpace(Connection connection, UUID spaceId) throws SQLException {
         return Sql.of(COLUMNS)
                 .where("space_id = ?", spaceId)
                 .add(" ORDER BY id")

@@ -34,8 +34,8 @@ public class Webhooks {
     /** An active webhook of a chat was saved. Observers run in the same transaction. */
     public record ChatSaved(UUID spaceId, UUID webhookId) {}
 
-    public List<WebhookView> of(UUID spaceId) {
-        return primary.call(connection -> WebhookRows.of(connection, spaceId));
+    public List<WebhookView> listOfSpace(UUID spaceId) {
+        return primary.call(connection -> WebhookRows.listOfSpace(connection, spaceId));
     }
 
     public Optional<WebhookView> find(UUID spaceId, UUID id) {
@@ -53,7 +53,7 @@ public class Webhooks {
         if (config.secret().isEmpty()) {
             return new WebhookOutcome.TurnedOff();
         }
-        if (of(spaceId).size() >= config.perSpace()) {
+        if (listOfSpace(spaceId).size() >= config.perSpace()) {
             return new WebhookOutcome.TooMany(config.perSpace());
         }
         WebhookView webhook = request.applyTo(defaults, 0);

@@ -153,11 +153,11 @@ class WebhookIT {
         member.request().delete(path() + "/" + webhook).then().statusCode(403);
         stranger.request().get(path()).then().statusCode(403);
         stranger.request().get("/api/v1/spaces/{id}/webhooks", hidden.id()).then().statusCode(404);
-        users.goAway();
+        users.startOutage();
         try {
             admin.request().get(path()).then().statusCode(503);
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

@@ -4,9 +4,9 @@ import com.rechain.dao.perf.bench.result.BenchReport;
 import com.rechain.dao.perf.bench.result.BenchmarkResult;
 import com.rechain.dao.perf.bench.result.MarkdownPage;
 import com.rechain.dao.perf.bench.result.ResultFile;
-import com.rechain.dao.perf.bench.suite.visit.HeldCrowd;
+import com.rechain.dao.perf.bench.suite.visit.InteractiveCrowd;
 import com.rechain.dao.perf.bench.trial.Benchmark;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.cli.CommandLines;
 import com.rechain.dao.perf.cli.GitRevision;
 import com.rechain.dao.perf.cli.PerfCommand;
@@ -126,7 +126,7 @@ public final class Bench implements PerfCommand {
         List<Benchmark> rows =
                 held.isEmpty()
                         ? Benchmarks.named(names)
-                        : List.of(new HeldCrowd(held.equals("released")));
+                        : List.of(new InteractiveCrowd(held.equals("released")));
         Instant began = Clock.systemUTC().instant().truncatedTo(ChronoUnit.SECONDS);
         String revision = GitRevision.of(root, COMMIT_DIGITS);
         String commit = revision.isEmpty() ? "unknown" : revision;
@@ -158,22 +158,22 @@ public final class Bench implements PerfCommand {
         String name = row.declaration().name();
         System.out.println(name);
         Duration warmUp = Duration.ofSeconds(warmUpSeconds);
-        try (Trial trial =
-                new Trial(root, row.declaration(), rounds, warmUp, observer(folder, name))) {
+        try (BenchmarkRun trial =
+                new BenchmarkRun(root, row.declaration(), rounds, warmUp, observer(folder, name))) {
             boolean succeeded = measure(row, trial);
             results.add(trial.result());
             return succeeded;
         }
     }
 
-    private static boolean measure(Benchmark row, Trial trial) {
+    private static boolean measure(Benchmark row, BenchmarkRun trial) {
         try {
             row.measure(trial);
             trial.figures().markMissing("the row did not measure it");
             return true;
         } catch (MissingToolException e) {
-            System.out.println("  not measured: " + e.sentence());
-            trial.figures().markMissing(e.sentence());
+            System.out.println("  not measured: " + e.reason());
+            trial.figures().markMissing(e.reason());
             return true;
         } catch (Exception e) {
             System.err.println("  failed: " + e);
@@ -182,7 +182,7 @@ public final class Bench implements PerfCommand {
         }
     }
 
-    private Trial.Observer observer(Path folder, String row) {
+    private BenchmarkRun.Observer observer(Path folder, String row) {
         return profile ? pids -> Profiler.start(pids, folder, row) : _ -> () -> {};
     }
 

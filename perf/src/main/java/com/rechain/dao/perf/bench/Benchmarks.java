@@ -35,8 +35,8 @@ import com.rechain.dao.perf.bench.suite.vote.TallyReadBenchmark;
 import com.rechain.dao.perf.bench.suite.vote.VotesBenchmark;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.cli.Names;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
+import com.rechain.dao.perf.cli.CommandLineNames;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.text.Table;
 import java.util.List;
@@ -94,7 +94,8 @@ final class Benchmarks {
                 ? ALL
                 : names.stream()
                         .map(name ->
-                                Names.find("A row", name, ALL, row -> row.declaration().name()))
+                                CommandLineNames.find(
+                                        "A row", name, ALL, row -> row.declaration().name()))
                         .toList();
     }
 
@@ -102,7 +103,7 @@ final class Benchmarks {
         Table table = new Table("row", "figure", "goal", "peer");
         for (Benchmark row : ALL) {
             BenchmarkDeclaration declared = row.declaration();
-            for (Target target : declared.targets()) {
+            for (FigureTarget target : declared.targets()) {
                 String goal = MarkdownPage.goal(target.goal(), target.ratioGoal(), target.unit());
                 String peer = target.ratioGoal() == null ? "-" : declared.peer();
                 table.row(declared.name(), target.name(), goal, peer);

@@ -115,13 +115,13 @@ record ThroughputKnee(
     }
 
     private static boolean isLate(LoadResult result) {
-        return !result.held() || result.millis(99) > LATE_MILLIS;
+        return !result.heldRate() || result.percentileMillis(99) > LATE_MILLIS;
     }
 
     private static LoadResult print(double rate, LoadResult result) {
         System.out.printf(
                 "  %4.0f/s asked, %4.0f/s answered, p99 %5.0f ms%n",
-                rate, result.goodput(), result.millis(99));
+                rate, result.goodput(), result.percentileMillis(99));
         return result;
     }
 

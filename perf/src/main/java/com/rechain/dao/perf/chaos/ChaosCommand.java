@@ -5,7 +5,7 @@ import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.cli.CommandLines;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.text.Table;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,33 +84,34 @@ public final class ChaosCommand implements PerfCommand {
                     "disk-full mounts a small disk, which needs root. Name the other faults with --fault.");
         }
         System.out.printf("Seed %d. Starting a platform.%n", seed);
-        try (Testbed testbed = Testbed.start(root)) {
+        try (ChaosTestbed testbed = ChaosTestbed.start(root)) {
             EventLog events = EventLog.fromNow(testbed.platform().kafka());
-            List<Round> rounds = runRounds(testbed);
+            List<ChaosRound> rounds = runRounds(testbed);
             System.out.println("Waiting for the results.");
-            Audit audit = new Audit(testbed, events, plantsLoss);
-            List<Audit.Verdict> verdicts = new ArrayList<>();
-            for (Round round : rounds) {
+            ChaosAudit audit = new ChaosAudit(testbed, events, plantsLoss);
+            List<ChaosAudit.Verdict> verdicts = new ArrayList<>();
+            for (ChaosRound round : rounds) {
                 verdicts.add(audit.check(round));
             }
             return report(verdicts);
         }
     }
 
-    private List<Round> runRounds(Testbed testbed) throws Exception {
-        Space space =
-                Space.create(testbed.platform().anonymous().withAttempts(30), "chaos", "Chaos");
+    private List<ChaosRound> runRounds(ChaosTestbed testbed) throws Exception {
+        LoadTestSpace space =
+                LoadTestSpace.create(
+                        testbed.platform().anonymous().withAttempts(30), "chaos", "Chaos");
         List<SignedIn> members = space.registerMembers(VOTERS);
-        Round.Plan plan = new Round.Plan(seed, Duration.ofSeconds(seconds), rate);
-        List<Round> rounds = new ArrayList<>();
+        ChaosRound.Plan plan = new ChaosRound.Plan(seed, Duration.ofSeconds(seconds), rate);
+        List<ChaosRound> rounds = new ArrayList<>();
         for (Fault fault : faults()) {
             System.out.printf("Injecting %s.%n", fault);
-            rounds.add(Round.run(fault, plan, testbed, space, members));
+            rounds.add(ChaosRound.run(fault, plan, testbed, space, members));
         }
         return rounds;
     }
 
-    private int report(List<Audit.Verdict> verdicts) {
+    private int report(List<ChaosAudit.Verdict> verdicts) {
         Table table =
                 new Table(
                         "fault",

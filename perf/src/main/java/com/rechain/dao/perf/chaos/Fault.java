@@ -2,7 +2,7 @@ package com.rechain.dao.perf.chaos;
 
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.perf.cli.Names;
+import com.rechain.dao.perf.cli.CommandLineNames;
 import com.rechain.dao.perf.fault.DatabaseFaults;
 import com.rechain.dao.perf.fault.ServerFaults;
 import com.rechain.dao.perf.fault.SmallDisk;
@@ -32,11 +32,11 @@ enum Fault {
     /** The name in release 0.3, which is still accepted. */
     private final String alias;
 
-    private final int patience;
+    private final int recoverySeconds;
 
     Fault(String alias, int patienceSeconds) {
         this.alias = alias;
-        this.patience = patienceSeconds;
+        this.recoverySeconds = patienceSeconds;
     }
 
     /** Finds a fault by its name or its alias. */
@@ -44,21 +44,23 @@ enum Fault {
         return Stream.of(values())
                 .filter(fault -> fault.alias.equals(name))
                 .findFirst()
-                .orElseGet(() -> Names.find("<fault>", name, List.of(values()), Names::of));
+                .orElseGet(() ->
+                        CommandLineNames.find(
+                                "<fault>", name, List.of(values()), CommandLineNames::of));
     }
 
     @Override
     public String toString() {
-        return Names.of(this);
+        return CommandLineNames.of(this);
     }
 
     /** How long the vote stays open after the fault, to allow for restarts on a slow machine. */
     Duration recoveryAllowance() {
-        return Duration.ofSeconds(patience);
+        return Duration.ofSeconds(recoverySeconds);
     }
 
     /** Sets up what the fault needs before people vote. Closing the result undoes it. */
-    AutoCloseable prepare(Testbed testbed) throws Exception {
+    AutoCloseable prepare(ChaosTestbed testbed) throws Exception {
         if (this == PRIMARY_LOST) {
             DatabaseFaults.replicateSemiSynchronously(
                     testbed.primary(), testbed.platform().backing().replica());
@@ -69,7 +71,7 @@ enum Fault {
     }
 
     /** Injects the fault for {@code length}, and returns when all servers answer again. */
-    void inject(Testbed testbed, Duration length, SplittableRandom random) throws Exception {
+    void inject(ChaosTestbed testbed, Duration length, SplittableRandom random) throws Exception {
         BackingServices backing = testbed.platform().backing();
         BackingServer primary = testbed.primary().server();
         switch (this) {
@@ -82,7 +84,7 @@ enum Fault {
             case VOTING_KILLED ->
                     undoAfter(length, ServerFaults.kill(testbed.votingService(random.nextInt(2))));
             case PRIMARY_UNREACHABLE ->
-                    undoAfter(length, ServerFaults.partition(testbed.toPrimary()));
+                    undoAfter(length, ServerFaults.partition(testbed.primaryProxy()));
             case TWO_SEQUENCERS -> confuseSequencers(testbed, length, random);
             case DISK_FULL -> undoAfter(length, SmallDisk.fill(primary, testbed.primaryData()));
             case EVENTS_REPEATED -> redeliver(testbed, length, random);
@@ -105,7 +107,7 @@ enum Fault {
     }
 
     /** Duplicates all events, kills the consumers midway, and repeats them after the restart. */
-    private static void redeliver(Testbed testbed, Duration length, SplittableRandom random)
+    private static void redeliver(ChaosTestbed testbed, Duration length, SplittableRandom random)
             throws Exception {
         RepeatedEvents.send(testbed.platform().kafka());
         Thread.sleep(random.nextInt(200));
@@ -121,8 +123,8 @@ enum Fault {
      * Expires the sequencer's lease repeatedly, so that both instances compete for it, and freezes
      * a random instance in the middle of its work.
      */
-    private static void confuseSequencers(Testbed testbed, Duration length, SplittableRandom random)
-            throws Exception {
+    private static void confuseSequencers(
+            ChaosTestbed testbed, Duration length, SplittableRandom random) throws Exception {
         Instant end = Instant.now().plus(length);
         while (Instant.now().isBefore(end)) {
             try (AutoCloseable _ = ServerFaults.freeze(testbed.votingService(random.nextInt(2)))) {
@@ -132,7 +134,7 @@ enum Fault {
         }
     }
 
-    private static void endLease(Testbed testbed, int times, SplittableRandom random)
+    private static void endLease(ChaosTestbed testbed, int times, SplittableRandom random)
             throws Exception {
         for (int i = 0; i < times; i++) {
             Sql.on(testbed.primary())

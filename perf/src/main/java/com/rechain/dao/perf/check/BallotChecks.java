@@ -35,7 +35,7 @@ final class BallotChecks {
     CheckResult run() {
         new BoxPages(voting)
                 .forEachPage(boxes ->
-                        voting.eachIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
+                        voting.forEachRowIn(REVISIONS, boxes.keySet(), row -> check(row, boxes)));
         return receipts;
     }
 

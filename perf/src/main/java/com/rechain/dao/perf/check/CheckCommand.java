@@ -11,6 +11,6 @@ import picocli.CommandLine.Command;
 public final class CheckCommand implements PerfCommand {
     @Override
     public int run(Path root) throws SQLException {
-        return new Checks(PlatformDatabases.running(root), System.out).run() ? 0 : 1;
+        return new DataChecks(PlatformDatabases.running(root), System.out).run() ? 0 : 1;
     }
 }

@@ -9,40 +9,40 @@ final class CheckResult {
 
     private final String claim;
     private final List<String> examples = new ArrayList<>();
-    private long looked;
-    private long broken;
+    private long checkedCount;
+    private long failureCount;
 
     CheckResult(String claim) {
         this.claim = claim;
     }
 
     void countChecked(long count) {
-        looked += count;
+        checkedCount += count;
     }
 
     /** Counts a wrong item; only the first few are kept as examples. */
     void addFailure(String example) {
-        broken++;
+        failureCount++;
         if (examples.size() < MAX_EXAMPLES) {
             examples.add(example);
         }
     }
 
     void checkEqual(Object what, Object expected, Object actual) {
-        looked++;
+        checkedCount++;
         if (!expected.equals(actual)) {
             addFailure("%s: %s, not %s".formatted(what, actual, expected));
         }
     }
 
     boolean holds() {
-        return broken == 0;
+        return failureCount == 0;
     }
 
     String line() {
         return holds()
-                ? "  holds   %,12d  %s".formatted(looked, claim)
+                ? "  holds   %,12d  %s".formatted(checkedCount, claim)
                 : "  BROKEN  %,12d  %s: %,d wrong, such as %s"
-                        .formatted(looked, claim, broken, String.join("; ", examples));
+                        .formatted(checkedCount, claim, failureCount, String.join("; ", examples));
     }
 }

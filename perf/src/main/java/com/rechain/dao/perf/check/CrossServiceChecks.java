@@ -60,7 +60,7 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
                 return result;
             }
             Map<UUID, String> boxes = new HashMap<>();
-            voting.eachIn(
+            voting.forEachRowIn(
                     BOXES, page.keySet(), row -> boxes.put(Columns.id(row, 1), row.getString(2)));
             page.forEach(
                     (id, text) -> result.checkEqual(id, text, boxes.getOrDefault(id, "no box")));
@@ -70,7 +70,8 @@ record CrossServiceChecks(Sql users, Sql proposals, Sql voting) {
 
     private static Map<UUID, String> texts(Sql schema, String sql, UUID... ids) {
         Map<UUID, String> texts = new HashMap<>();
-        schema.each(sql, List.of(ids), row -> texts.put(Columns.id(row, 1), row.getString(2)));
+        schema.forEachRow(
+                sql, List.of(ids), row -> texts.put(Columns.id(row, 1), row.getString(2)));
         return texts;
     }
 }

@@ -83,7 +83,8 @@ final class ElectorateChecks {
 
     private void check(Map<UUID, Box> boxes) {
         Map<UUID, Ready> ready = new HashMap<>();
-        voting.eachIn(READY, boxes.keySet(), row -> ready.put(Columns.id(row, 1), Ready.of(row)));
+        voting.forEachRowIn(
+                READY, boxes.keySet(), row -> ready.put(Columns.id(row, 1), Ready.of(row)));
         for (Ready electorate : ready.values()) {
             boolean delegated = Objects.requireNonNull(boxes.get(electorate.id())).delegated();
             check(electorate, delegated ? received(electorate.id()) : Map.of());
@@ -107,7 +108,7 @@ final class ElectorateChecks {
 
     private Map<UUID, Received> received(UUID proposal) {
         Map<UUID, Received> received = new HashMap<>();
-        voting.each(
+        voting.forEachRow(
                 FLOWS,
                 List.of(proposal),
                 row -> {
@@ -130,7 +131,7 @@ final class ElectorateChecks {
         MerkleTree tree = new MerkleTree();
         BigInteger[] total = {BigInteger.ZERO};
         Map<UUID, BigInteger> sampled = new HashMap<>();
-        voting.each(
+        voting.forEachRow(
                 ENTRIES,
                 List.of(electorate.id()),
                 row -> {
@@ -149,7 +150,7 @@ final class ElectorateChecks {
                         sampled.put(voter.voterId(), voter.ownWeight());
                     }
                 });
-        voting.each(
+        voting.forEachRow(
                 INVITEES,
                 List.of(electorate.id()),
                 row -> {

@@ -64,7 +64,7 @@ final class GatewayChecks {
             // A hidden or secret vote has no public tally before its result.
             return;
         }
-        voting.each(
+        voting.forEachRow(
                 CAST,
                 List.of(id),
                 row ->

@@ -104,8 +104,8 @@ final class RowChecks {
     private static CheckResult check(
             Sql schema, String claim, String table, String violationsQuery) {
         CheckResult result = new CheckResult(claim);
-        result.countChecked(schema.number("SELECT COUNT(*) FROM " + table));
-        schema.each(violationsQuery, row -> result.addFailure(row.getString(1)));
+        result.countChecked(schema.queryLong("SELECT COUNT(*) FROM " + table));
+        schema.forEachRow(violationsQuery, row -> result.addFailure(row.getString(1)));
         return result;
     }
 }

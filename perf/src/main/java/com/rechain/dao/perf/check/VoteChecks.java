@@ -86,7 +86,7 @@ final class VoteChecks {
         Map<UUID, Count> turnout = new HashMap<>();
         Map<UUID, Map<String, Count>> urns = new HashMap<>();
         boxes.forEach((id, box) -> recount.put(id, box.system().emptyTally(box.choices().size())));
-        voting.eachIn(
+        voting.forEachRowIn(
                 BALLOTS,
                 ids,
                 row -> {
@@ -123,7 +123,7 @@ final class VoteChecks {
 
     private Map<UUID, Map<String, Count>> storedCounters(List<UUID> ids) {
         Map<UUID, Map<String, Count>> running = new HashMap<>();
-        voting.eachIn(
+        voting.forEachRowIn(
                 COUNTERS,
                 ids,
                 row -> {
@@ -142,12 +142,12 @@ final class VoteChecks {
         Map<UUID, Long> byHolders = counts(BY_HOLDERS, ids);
         Map<UUID, List<Integer>> withdrawn = withdrawn(ids);
         Map<UUID, Present> attended = new HashMap<>();
-        voting.eachIn(
+        voting.forEachRowIn(
                 OF_MEETINGS,
                 ids,
                 row -> attended.put(Columns.id(row, 1), MeetingRecords.present(row.getString(2))));
         Map<UUID, String> outcomes = new HashMap<>();
-        voting.eachIn(
+        voting.forEachRowIn(
                 RESULTS,
                 ids,
                 row -> {
@@ -185,13 +185,13 @@ final class VoteChecks {
 
     private Map<UUID, Long> counts(String sql, List<UUID> ids) {
         Map<UUID, Long> counts = new HashMap<>();
-        voting.eachIn(sql, ids, row -> counts.put(Columns.id(row, 1), row.getLong(2)));
+        voting.forEachRowIn(sql, ids, row -> counts.put(Columns.id(row, 1), row.getLong(2)));
         return counts;
     }
 
     private Map<UUID, List<Integer>> withdrawn(List<UUID> ids) {
         Map<UUID, List<Integer>> all = new HashMap<>();
-        voting.eachIn(
+        voting.forEachRowIn(
                 WITHDRAWALS,
                 ids,
                 row -> {

@@ -1,5 +1,5 @@
 /**
- * {@code ./dao perf check}: verifies the data of a running platform. {@link Checks} runs every
+ * {@code ./dao perf check}: verifies the data of a running platform. {@link DataChecks} runs every
  * check; each recomputes derived data from the stored rows and reports a {@link CheckResult}.
  *
  * <p>{@code reconcile} checks that every write acknowledged in a load test is stored exactly once.

@@ -43,7 +43,7 @@ public record Comparison(List<Difference> lines) {
                     Numbers.text(line.base()),
                     Numbers.text(line.candidate()),
                     Numbers.text(line.ratio()),
-                    Objects.toString(line.shown(), "-"),
+                    Objects.toString(line.interval(), "-"),
                     line.verdict().text());
         }
         return table;

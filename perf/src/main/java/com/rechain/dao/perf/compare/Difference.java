@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * One figure of base and candidate. Each factory method applies its own test of whether the
  * difference is significant.
  *
- * @param shown the 95 % confidence interval of the ratio; null if the test has none
+ * @param interval the 95 % confidence interval of the ratio; null if the test has none
  */
 public record Difference(
         ComparedFigure figure,
         double base,
         double candidate,
-        @Nullable ConfidenceInterval shown,
+        @Nullable ConfidenceInterval interval,
         boolean significant) {
     /** With fewer rounds, a difference could be chance. */
     static final int MIN_ROUNDS = 3;
@@ -75,7 +75,7 @@ public record Difference(
 
     /** The candidate's figure divided by the base's. */
     public double ratio() {
-        return shown == null ? candidate / base : shown.ratio();
+        return interval == null ? candidate / base : interval.ratio();
     }
 
     public Improvement verdict() {

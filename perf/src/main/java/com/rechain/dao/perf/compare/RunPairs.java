@@ -18,7 +18,7 @@ public record RunPairs(List<MeasuredRun> base, List<MeasuredRun> candidate) {
     /** The most runs of one side in a row; 2 allows the mirrored order A B B A. */
     private static final int MAX_CONSECUTIVE = 2;
 
-    private record Turn(MeasuredRun run, boolean isBase) {
+    private record LabelledRun(MeasuredRun run, boolean isBase) {
         Instant startedAt() {
             return run.startedAt();
         }
@@ -72,13 +72,13 @@ public record RunPairs(List<MeasuredRun> base, List<MeasuredRun> candidate) {
     }
 
     private static void requireInterleaved(List<MeasuredRun> base, List<MeasuredRun> candidate) {
-        List<Turn> turns = new ArrayList<>();
-        base.forEach(run -> turns.add(new Turn(run, true)));
-        candidate.forEach(run -> turns.add(new Turn(run, false)));
-        turns.sort(Comparator.comparing(Turn::startedAt));
+        List<LabelledRun> turns = new ArrayList<>();
+        base.forEach(run -> turns.add(new LabelledRun(run, true)));
+        candidate.forEach(run -> turns.add(new LabelledRun(run, false)));
+        turns.sort(Comparator.comparing(LabelledRun::startedAt));
         int consecutive = 0;
         for (int i = 0; i < turns.size(); i++) {
-            Turn turn = turns.get(i);
+            LabelledRun turn = turns.get(i);
             boolean same = i > 0 && turns.get(i - 1).isBase() == turn.isBase();
             consecutive = same ? consecutive + 1 : 1;
             if (consecutive > MAX_CONSECUTIVE) {

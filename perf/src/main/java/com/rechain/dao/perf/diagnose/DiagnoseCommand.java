@@ -3,7 +3,7 @@ package com.rechain.dao.perf.diagnose;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.diagnose.figure.DigestFigures;
-import com.rechain.dao.perf.diagnose.figure.FigureSheet;
+import com.rechain.dao.perf.diagnose.figure.FigureCalculator;
 import com.rechain.dao.perf.diagnose.figure.Figures;
 import com.rechain.dao.perf.observe.ObservationWindow;
 import com.rechain.dao.perf.observe.Timeline;
@@ -60,7 +60,7 @@ public final class DiagnoseCommand implements PerfCommand {
 
     public static Figures figures(Path run) throws IOException {
         Map<String, Double> figures =
-                new TreeMap<>(FigureSheet.of(new ObservationWindow(Timeline.read(run))).all());
+                new TreeMap<>(FigureCalculator.of(new ObservationWindow(Timeline.read(run))).all());
         DigestFigures.addTo(figures, run);
         return new Figures(figures);
     }

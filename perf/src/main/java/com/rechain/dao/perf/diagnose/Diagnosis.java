@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.diagnose;
 
 import com.rechain.dao.perf.diagnose.cause.Cause;
-import com.rechain.dao.perf.diagnose.cause.Explanations;
+import com.rechain.dao.perf.diagnose.cause.CauseConsequences;
 import com.rechain.dao.perf.diagnose.cause.Finding;
 import com.rechain.dao.perf.diagnose.figure.FigureComparison;
 import com.rechain.dao.perf.diagnose.figure.Figures;
@@ -63,7 +63,7 @@ public record Diagnosis(List<Finding> findings, List<Finding> explained) {
         Set<Cause> causes = all.stream().map(Finding::cause).collect(Collectors.toSet());
         Set<Cause> explained =
                 causes.stream()
-                        .flatMap(cause -> Explanations.of(cause).stream())
+                        .flatMap(cause -> CauseConsequences.of(cause).stream())
                         .collect(Collectors.toSet());
         List<Finding> roots = new ArrayList<>();
         List<Finding> symptoms = new ArrayList<>();

@@ -34,8 +34,8 @@ public final class DatabaseFaults {
     /** Drops the index that "my ballots" uses. */
     public static AutoCloseable dropIndex(Database primary) {
         Sql sql = Sql.on(primary);
-        String index = sql.texts(INDEX).getFirst();
-        String columns = sql.texts(COLUMNS.formatted(index)).getFirst();
+        String index = sql.queryStrings(INDEX).getFirst();
+        String columns = sql.queryStrings(COLUMNS.formatted(index)).getFirst();
         sql.execute("ALTER TABLE voting.ballot DROP INDEX " + index);
         return () ->
                 sql.execute(
@@ -88,7 +88,7 @@ public final class DatabaseFaults {
                         "SET GLOBAL rpl_semi_sync_master_wait_point = AFTER_SYNC",
                         "SET GLOBAL rpl_semi_sync_master_timeout = 3600000",
                         "SET GLOBAL rpl_semi_sync_master_enabled = ON");
-        if (!Await.until(LIMIT, () -> Sql.on(primary).number(REPLICA_CONFIRMS) == 1)) {
+        if (!Await.until(LIMIT, () -> Sql.on(primary).queryLong(REPLICA_CONFIRMS) == 1)) {
             throw new IllegalStateException("The replica does not confirm commits.");
         }
     }
@@ -99,7 +99,7 @@ public final class DatabaseFaults {
      */
     public static AutoCloseable losePrimary(Database primary, Database replica) {
         primary.server().kill();
-        Sql.Column<Boolean> hasAppliedAll =
+        Sql.RowMapper<Boolean> hasAppliedAll =
                 row -> row.getString("Slave_SQL_Running_State").contains("has read all relay log");
         return () -> {
             if (!awaitStatus(replica, LIMIT, hasAppliedAll)) {
@@ -110,7 +110,8 @@ public final class DatabaseFaults {
         };
     }
 
-    private static boolean awaitStatus(Database replica, Duration limit, Sql.Column<Boolean> test) {
+    private static boolean awaitStatus(
+            Database replica, Duration limit, Sql.RowMapper<Boolean> test) {
         return Await.until(
                 limit, () -> Sql.on(replica).list("SHOW SLAVE STATUS", test).contains(true));
     }
@@ -118,7 +119,7 @@ public final class DatabaseFaults {
     private static void hold(Connection connection, List<UUID> proposals) {
         try {
             for (UUID proposal : proposals) {
-                Sql.on(connection).number(LOCK, proposal);
+                Sql.on(connection).queryLong(LOCK, proposal);
             }
             LockSupport.parkNanos(HELD_NANOS);
             connection.commit();

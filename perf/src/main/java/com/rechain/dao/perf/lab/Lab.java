@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.lab;
 
 import com.rechain.dao.devstack.fleet.FleetSettings;
-import com.rechain.dao.perf.lab.community.Community;
+import com.rechain.dao.perf.lab.community.LabCommunity;
 import com.rechain.dao.perf.lab.community.RequiredRows;
 import com.rechain.dao.perf.lab.result.RunFolder;
 import com.rechain.dao.perf.lab.result.RunSummary;
@@ -49,7 +49,7 @@ final class Lab {
         this.root = root;
         this.scenarios = scenarios;
         this.plan = plan;
-        this.loadCases = plan.cells();
+        this.loadCases = plan.loadCases();
     }
 
     /** Runs all tests; true if all passed. */
@@ -61,8 +61,8 @@ final class Lab {
             for (LoadCase loadCase : loadCases) {
                 RequiredRows.require(platform, loadCase);
             }
-            Community community =
-                    Community.create(
+            LabCommunity community =
+                    LabCommunity.create(
                             platform.anonymous().withAttempts(5),
                             prefix,
                             maxOf(RequiredData::voters));
@@ -76,7 +76,7 @@ final class Lab {
                                 platform,
                                 community,
                                 shared,
-                                step.cell(),
+                                step.loadCase(),
                                 step.tool(),
                                 jobs.path(),
                                 results);
@@ -98,7 +98,7 @@ final class Lab {
 
     private RunSummary run(
             Platform platform,
-            Community community,
+            LabCommunity community,
             List<UUID> shared,
             LoadCase loadCase,
             LoadTool tool,
@@ -131,7 +131,7 @@ final class Lab {
      * Runs one test of each scenario and ignores its result, so that the JIT compiles the newly
      * started services.
      */
-    private void warmUp(Platform platform, Community community, List<UUID> shared, Path jobs)
+    private void warmUp(Platform platform, LabCommunity community, List<UUID> shared, Path jobs)
             throws IOException, SQLException, InterruptedException {
         for (LoadCase loadCase : toWarmUp(loadCases)) {
             System.out.printf("Warming up: %s%n", loadCase.scenario().text());
@@ -155,9 +155,10 @@ final class Lab {
     }
 
     /** Tests with ballots need new proposals without votes; other tests share the same ones. */
-    private List<UUID> prepareProposals(Community community, List<UUID> shared, LoadCase loadCase) {
+    private List<UUID> prepareProposals(
+            LabCommunity community, List<UUID> shared, LoadCase loadCase) {
         RequiredData data = loadCase.data();
-        if (!loadCase.scenario().votes()) {
+        if (!loadCase.scenario().castsBallots()) {
             return shared.subList(0, data.proposals());
         }
         if (data.priorVotes() > 0) {
@@ -166,10 +167,10 @@ final class Lab {
         return community.openProposals(data.proposals(), "For votes");
     }
 
-    private List<UUID> openSharedProposals(Community community) {
+    private List<UUID> openSharedProposals(LabCommunity community) {
         int most =
                 loadCases.stream()
-                        .filter(loadCase -> !loadCase.scenario().votes())
+                        .filter(loadCase -> !loadCase.scenario().castsBallots())
                         .mapToInt(loadCase -> loadCase.data().proposals())
                         .max()
                         .orElse(0);

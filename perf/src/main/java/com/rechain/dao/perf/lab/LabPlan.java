@@ -11,14 +11,17 @@ import java.util.List;
 record LabPlan(List<Step> steps) {
     /** Drops the steps whose tool has no script for the scenario. */
     LabPlan {
-        steps = steps.stream().filter(step -> step.tool().runs(step.cell().scenario())).toList();
+        steps =
+                steps.stream()
+                        .filter(step -> step.tool().runs(step.loadCase().scenario()))
+                        .toList();
         if (steps.isEmpty()) {
             throw new UsageException("Only k6 runs the scenario visits.");
         }
     }
 
     /** One test with one tool. */
-    record Step(LoadCase cell, LoadTool tool) {}
+    record Step(LoadCase loadCase, LoadTool tool) {}
 
     static LabPlan full(List<LoadCase> cells, List<LoadTool> tools) {
         List<Step> steps = new ArrayList<>();
@@ -42,7 +45,7 @@ record LabPlan(List<Step> steps) {
         return new LabPlan(steps);
     }
 
-    List<LoadCase> cells() {
-        return steps.stream().map(Step::cell).distinct().toList();
+    List<LoadCase> loadCases() {
+        return steps.stream().map(Step::loadCase).distinct().toList();
     }
 }

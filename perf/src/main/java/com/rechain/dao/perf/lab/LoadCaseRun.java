@@ -1,10 +1,10 @@
 package com.rechain.dao.perf.lab;
 
-import com.rechain.dao.perf.check.reconcile.DatabaseLedger;
+import com.rechain.dao.perf.check.reconcile.DatabaseStoredWrites;
 import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.check.reconcile.Reconciler;
 import com.rechain.dao.perf.check.reconcile.Reconciliation;
-import com.rechain.dao.perf.lab.community.Community;
+import com.rechain.dao.perf.lab.community.LabCommunity;
 import com.rechain.dao.perf.lab.community.Pictures;
 import com.rechain.dao.perf.lab.result.RunFolder;
 import com.rechain.dao.perf.lab.result.RunSummary;
@@ -12,8 +12,8 @@ import com.rechain.dao.perf.lab.tool.LoadJob;
 import com.rechain.dao.perf.lab.tool.LoadTool;
 import com.rechain.dao.perf.observe.Observer;
 import com.rechain.dao.perf.observe.StatementDigests;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.Platform;
-import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.request.RecordedRequests;
 import com.rechain.dao.perf.scenario.LoadCase;
 import com.rechain.dao.perf.scenario.Scenario;
@@ -34,7 +34,7 @@ record LoadCaseRun(
         Platform platform,
         Scenarios scenarios,
         LoadTool tool,
-        LoadCase cell,
+        LoadCase loadCase,
         LoadJob job,
         RunFolder folder) {
     private static final long TOOL_START_SECONDS = 60;
@@ -43,7 +43,7 @@ record LoadCaseRun(
             Platform platform,
             Scenarios scenarios,
             LoadCase cell,
-            Community community,
+            LabCommunity community,
             List<UUID> proposals,
             String prefix,
             Path folder)
@@ -61,7 +61,7 @@ record LoadCaseRun(
                 cell.scenario() == Scenario.UPLOAD
                         ? community.createAnotherSpace(prefix, cell.data().voters())
                         : community.space(),
-                Space.PASSWORD,
+                LoadTestSpace.PASSWORD,
                 community.voters(cell.data().voters()),
                 proposals,
                 new Pictures(folder.resolveSibling("pictures")).files(cell.data().picture()),
@@ -91,7 +91,7 @@ record LoadCaseRun(
         folder.write(requests);
         Reconciliation reconciliation = reconcile(log, requests);
         folder.write(reconciliation);
-        RunSummarizer summing = new RunSummarizer(scenarios, cell, folder);
+        RunSummarizer summing = new RunSummarizer(scenarios, loadCase, folder);
         RunSummary summary =
                 summing.summarize(
                         tool.name(),
@@ -113,7 +113,7 @@ record LoadCaseRun(
         builder.environment().putAll(tool.environment(job));
         Process process = builder.start();
         observer.watch(tool.name(), process.pid());
-        if (!process.waitFor(cell.seconds() + TOOL_START_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(loadCase.seconds() + TOOL_START_SECONDS, TimeUnit.SECONDS)) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
@@ -121,9 +121,9 @@ record LoadCaseRun(
 
     private Reconciliation reconcile(EventLog log, RecordedRequests requests) throws SQLException {
         try (Connection primary = platform.primary()) {
-            return new Reconciler(new DatabaseLedger(primary), log.awaitAllEvents(primary))
+            return new Reconciler(new DatabaseStoredWrites(primary), log.awaitAllEvents(primary))
                     .compare(
-                            cell.scenario(),
+                            loadCase.scenario(),
                             job.prefix(),
                             job.space().toString(),
                             job.proposals().stream().map(UUID::toString).toList(),

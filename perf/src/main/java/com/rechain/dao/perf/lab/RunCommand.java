@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.lab;
 
-import com.rechain.dao.perf.cli.Names;
+import com.rechain.dao.perf.cli.CommandLineNames;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.lab.tool.LoadTool;
@@ -73,12 +73,12 @@ public final class RunCommand implements PerfCommand {
     }
 
     Scale scale() {
-        return Names.find("--scale", scaleName, List.of(Scale.values()), Scale::text);
+        return CommandLineNames.find("--scale", scaleName, List.of(Scale.values()), Scale::text);
     }
 
     private static <T> List<T> oneOrAll(
             String option, String name, List<T> all, Function<T, String> text) {
-        return name.equals(ALL) ? all : List.of(Names.find(option, name, all, text));
+        return name.equals(ALL) ? all : List.of(CommandLineNames.find(option, name, all, text));
     }
 
     /** The installed tools. Throws for a missing one, unless {@code --installed-only} is set. */

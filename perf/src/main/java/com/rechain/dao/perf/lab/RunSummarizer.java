@@ -26,7 +26,7 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /** Computes the summary of a run from its recorded requests and metrics. */
-record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
+record RunSummarizer(Scenarios scenarios, LoadCase loadCase, RunFolder folder) {
     private static final double MIN_SENT = 0.99;
 
     // Grace after a test's end for follow-up requests, such as publishing a draft.
@@ -42,13 +42,13 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
             Reconciliation reconciliation,
             List<Map<String, Object>> statements)
             throws IOException {
-        RequestCounts load = new RequestCounts(cell.scenario(), requests.slots());
+        RequestCounts load = new RequestCounts(loadCase.scenario(), requests.slots());
         long begin = requests.isEmpty() ? started.toEpochMilli() : requests.begin();
         ResourceSeries resources = new ResourceSeries(ObservedSeries.read(folder.path(), begin));
         Sending sending = sending(load, requests, begin, dropped);
-        RunAssessment judge = new RunAssessment(cell, scenarios.bands());
+        RunAssessment judge = new RunAssessment(loadCase, scenarios.bands());
         List<Verdict> verdicts = judge.verdicts(load, resources);
-        boolean judged = scenarios.judged(cell.scale());
+        boolean judged = scenarios.judged(loadCase.scale());
         List<String> reasons = reasons(sending, verdicts, judged, reconciliation);
         return new RunSummary(
                 1,
@@ -56,14 +56,14 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
                 GitRevision.of(Path.of(System.getProperty("dao.root", ".")), COMMIT_DIGITS),
                 machine(),
                 tool,
-                cell,
+                loadCase,
                 started.toString(),
                 begin,
                 judged,
                 sending,
                 answers(load, judge),
                 verdicts,
-                BusiestResource.of(cell, load, resources),
+                BusiestResource.of(loadCase, load, resources),
                 reconciliation,
                 requests.slowest(),
                 statements,
@@ -74,23 +74,25 @@ record RunSummarizer(Scenarios scenarios, LoadCase cell, RunFolder folder) {
     /** Checks that the load was sent as planned. Allows one missing request for rounding. */
     private Sending sending(
             RequestCounts load, RecordedRequests requests, long begin, long dropped) {
-        double intended = cell.intended();
+        double intended = loadCase.intended();
         double seconds = Math.max(0, requests.lastSent() - begin) / 1e3;
-        boolean inTime = seconds <= cell.seconds() + GRACE_SECONDS;
+        boolean inTime = seconds <= loadCase.seconds() + GRACE_SECONDS;
         boolean counts = load.sent() >= MIN_SENT * intended - 1 && dropped == 0 && inTime;
         return new Sending(intended, load.sent(), dropped, seconds, counts);
     }
 
     private Answers answers(RequestCounts load, RunAssessment judge) {
-        Histogram latency = load.latency(slot -> cell.scenario().leads(slot.step()));
+        Histogram latency = load.latency(slot -> loadCase.scenario().isMainStep(slot.step()));
         long good =
-                load.count(slot -> RequestCounts.good(slot) && cell.scenario().leads(slot.step()));
+                load.count(slot ->
+                        RequestCounts.isSuccess(slot)
+                                && loadCase.scenario().isMainStep(slot.step()));
         return new Answers(
                 load.count(_ -> true),
                 load.statuses(),
                 judge.errors(load),
-                load.count(RequestCounts::turnedAway),
-                (double) good / cell.seconds(),
+                load.count(RequestCounts::isOverloadRefusal),
+                (double) good / loadCase.seconds(),
                 latency.getValueAtPercentile(50) / 1e3,
                 latency.getValueAtPercentile(95) / 1e3,
                 latency.getValueAtPercentile(99) / 1e3,

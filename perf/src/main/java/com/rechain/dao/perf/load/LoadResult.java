@@ -11,8 +11,8 @@ import org.HdrHistogram.Histogram;
  * @param intended number of requests that were due
  * @param sent number of requests that were sent
  * @param kinds responses by kind of request
- * @param sending time from the start until the last request was sent
- * @param took time from the start until the last response
+ * @param sendDuration time from the start until the last request was sent
+ * @param totalDuration time from the start until the last response
  * @param generatorCpu CPU time of the generator itself
  */
 public record LoadResult(
@@ -20,8 +20,8 @@ public record LoadResult(
         long intended,
         long sent,
         Map<String, ResponseStatistics> kinds,
-        Duration sending,
-        Duration took,
+        Duration sendDuration,
+        Duration totalDuration,
         Duration generatorCpu) {
 
     /** Grace for the last response: a load's last ballot waits for a batch that never fills. */
@@ -43,8 +43,8 @@ public record LoadResult(
                 intended + next.intended,
                 sent + next.sent,
                 both,
-                sending.plus(next.sending),
-                took.plus(next.took),
+                sendDuration.plus(next.sendDuration),
+                totalDuration.plus(next.totalDuration),
                 generatorCpu.plus(next.generatorCpu));
     }
 
@@ -65,7 +65,7 @@ public record LoadResult(
 
     /** Successful responses per second over the whole run, late ones included. */
     public double goodput() {
-        return succeeded() * 1e9 / took.toNanos();
+        return succeeded() * 1e9 / totalDuration.toNanos();
     }
 
     public long succeeded() {
@@ -79,8 +79,8 @@ public record LoadResult(
         return statuses().values().stream().mapToLong(Long::longValue).sum() - succeeded();
     }
 
-    public double millis(double percent) {
-        return all().millis(percent);
+    public double percentileMillis(double percent) {
+        return all().percentileMillis(percent);
     }
 
     public double generatorMicros() {
@@ -88,22 +88,22 @@ public record LoadResult(
     }
 
     public double sentRate() {
-        return sent < 2 ? intendedRate : (sent - 1) * 1e9 / Math.max(1, sending.toNanos());
+        return sent < 2 ? intendedRate : (sent - 1) * 1e9 / Math.max(1, sendDuration.toNanos());
     }
 
     /** Whether the run is valid: at least 99 % of the intended rate was sent. */
-    public boolean counts() {
+    public boolean wasSentAsPlanned() {
         return sent >= 0.99 * intended && sentRate() >= 0.99 * intendedRate;
     }
 
     /**
      * Whether the run is valid and every request was answered successfully at the intended rate.
      */
-    public boolean held() {
-        return counts()
+    public boolean heldRate() {
+        return wasSentAsPlanned()
                 && failed() == 0
                 && (goodput() >= 0.97 * intendedRate
-                        || took.minus(sending).compareTo(LAST_WAIT) <= 0);
+                        || totalDuration.minus(sendDuration).compareTo(LAST_WAIT) <= 0);
     }
 
     private ResponseStatistics all() {

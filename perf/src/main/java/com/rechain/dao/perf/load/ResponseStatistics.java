@@ -40,7 +40,7 @@ public final class ResponseStatistics {
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> e.getValue().getTotalCount()));
     }
 
-    public double millis(double percent) {
+    public double percentileMillis(double percent) {
         return latency().getValueAtPercentile(percent) / 1e3;
     }
 

@@ -11,7 +11,7 @@ public final class MissingToolException extends Exception {
         this.sentence = sentence;
     }
 
-    public String sentence() {
+    public String reason() {
         return sentence;
     }
 }

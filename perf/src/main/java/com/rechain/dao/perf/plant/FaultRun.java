@@ -3,9 +3,9 @@ package com.rechain.dao.perf.plant;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.perf.cli.JsonFile;
 import com.rechain.dao.perf.cli.Programs;
-import com.rechain.dao.perf.diagnose.figure.FigureSheet;
+import com.rechain.dao.perf.diagnose.figure.FigureCalculator;
 import com.rechain.dao.perf.diagnose.figure.Figures;
-import com.rechain.dao.perf.fault.StartFaults;
+import com.rechain.dao.perf.fault.RestartFaults;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.measure.CompilerTime;
@@ -54,8 +54,8 @@ final class FaultRun {
         return platform;
     }
 
-    StartFaults startFaults() {
-        return new StartFaults(platform, this::restart);
+    RestartFaults startFaults() {
+        return new RestartFaults(platform, this::restart);
     }
 
     /** The proposals of the workload, the most popular first. */
@@ -74,7 +74,7 @@ final class FaultRun {
                             write(folder, name, Instant.now(), load(MEASURED));
                             collectGarbage();
                         });
-        Figures figures = FigureSheet.of(window);
+        Figures figures = FigureCalculator.of(window);
         figures.write(folder.resolve("figures.json"));
         return figures;
     }
@@ -115,8 +115,8 @@ final class FaultRun {
         run.put("rate", load.intendedRate());
         run.put("sent", load.sent());
         run.put("statuses", load.statuses());
-        run.put("p50Millis", load.millis(50));
-        run.put("p99Millis", load.millis(99));
+        run.put("p50Millis", load.percentileMillis(50));
+        run.put("p99Millis", load.percentileMillis(99));
         JsonFile.write(folder.resolve("plant.json"), run);
     }
 }

@@ -7,8 +7,8 @@ import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.perf.diagnose.cause.Cause;
 import com.rechain.dao.perf.fault.CpuQuota;
 import com.rechain.dao.perf.fault.DatabaseFaults;
+import com.rechain.dao.perf.fault.RestartFaults;
 import com.rechain.dao.perf.fault.ServerFaults;
-import com.rechain.dao.perf.fault.StartFaults;
 import com.rechain.dao.perf.fault.agent.CodeFault;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -50,7 +50,7 @@ enum InjectedFault {
 
     /** Injects the fault into warm services. Closing the result removes it. */
     AutoCloseable inject(FaultRun run) throws IOException, SQLException {
-        StartFaults start = run.startFaults();
+        RestartFaults start = run.startFaults();
         return switch (this) {
             case DROPPED_INDEX -> DatabaseFaults.dropIndex(run.ensureHealthy().backing().primary());
             case ROW_LOCK_HOTSPOT ->

@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.plant;
 
-import com.rechain.dao.perf.cli.Names;
+import com.rechain.dao.perf.cli.CommandLineNames;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.diagnose.Diagnosis;
@@ -46,7 +46,7 @@ public final class PlantCommand implements PerfCommand {
             healthy.write(results.resolve("healthy.json"));
             judge(NOTHING, null, Diagnosis.of(run.measure(NOTHING), healthy));
             for (InjectedFault fault : faults) {
-                judge(Names.of(fault), fault.expected(), diagnose(fault, run, healthy));
+                judge(CommandLineNames.of(fault), fault.expected(), diagnose(fault, run, healthy));
             }
         }
         System.out.printf("%s%d of %d diagnosed correctly%n", table, right, faults.size() + 1);
@@ -58,19 +58,24 @@ public final class PlantCommand implements PerfCommand {
         if (causes.isEmpty()) {
             throw new UsageException(
                     "plant takes \"all\" or one or more of: "
-                            + String.join(", ", all.stream().map(Names::of).toList()));
+                            + String.join(", ", all.stream().map(CommandLineNames::of).toList()));
         }
         return causes.equals(List.of("all"))
                 ? all
-                : causes.stream().map(name -> Names.find("A cause", name, all, Names::of)).toList();
+                : causes.stream()
+                        .map(name ->
+                                CommandLineNames.find("A cause", name, all, CommandLineNames::of))
+                        .toList();
     }
 
     /** If one fault cannot be injected on this machine, the others still run. */
     private static Diagnosis diagnose(InjectedFault fault, FaultRun run, Figures healthy) {
         try (AutoCloseable _ = fault.inject(run)) {
-            return Diagnosis.of(run.measure(Names.of(fault)), healthy);
+            return Diagnosis.of(run.measure(CommandLineNames.of(fault)), healthy);
         } catch (Exception e) {
-            System.out.printf("== %s could not be injected: %s%n", Names.of(fault), e.getMessage());
+            System.out.printf(
+                    "== %s could not be injected: %s%n",
+                    CommandLineNames.of(fault), e.getMessage());
             return new Diagnosis(List.of(), List.of());
         }
     }

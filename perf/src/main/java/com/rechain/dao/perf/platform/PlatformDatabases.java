@@ -1,8 +1,8 @@
 package com.rechain.dao.perf.platform;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.services.Schema;
@@ -50,7 +50,7 @@ public record PlatformDatabases(BackingServices backing, URI gateway) {
 
     private Connection connect(Database database, Schema schema, SchemaRole role)
             throws SQLException {
-        Account account = role.accountIn(schema, backing.secrets());
+        DatabaseAccount account = role.accountIn(schema, backing.secrets());
         return DriverManager.getConnection(
                 database.jdbcUrl(schema) + OPTIONS, account.name(), account.password());
     }

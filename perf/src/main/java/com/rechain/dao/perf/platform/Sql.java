@@ -28,7 +28,7 @@ public final class Sql {
     }
 
     /** Converts a row. */
-    public interface Column<T> {
+    public interface RowMapper<T> {
         T of(ResultSet row) throws SQLException;
     }
 
@@ -74,14 +74,14 @@ public final class Sql {
         run(sql, List.of(values), PreparedStatement::execute);
     }
 
-    public <T> List<T> list(String sql, Column<T> column, Object... values) {
+    public <T> List<T> list(String sql, RowMapper<T> column, Object... values) {
         List<T> all = new ArrayList<>();
         run(sql, List.of(values), select -> read(select, row -> all.add(column.of(row))));
         return all;
     }
 
     /** The first column of the first row; 0 if there is no row. */
-    public long number(String sql, Object... values) {
+    public long queryLong(String sql, Object... values) {
         return list(sql, row -> row.getLong(1), values).stream().findFirst().orElse(0L);
     }
 
@@ -92,16 +92,16 @@ public final class Sql {
     }
 
     /** The first column of all rows. */
-    public List<String> texts(String sql, Object... values) {
+    public List<String> queryStrings(String sql, Object... values) {
         return list(sql, row -> row.getString(1), values);
     }
 
-    public void each(String sql, Action<ResultSet> reader) {
-        each(sql, List.of(), reader);
+    public void forEachRow(String sql, Action<ResultSet> reader) {
+        forEachRow(sql, List.of(), reader);
     }
 
     /** Streams the rows to the reader, so that large results need not fit in memory. */
-    public void each(String sql, Collection<?> values, Action<ResultSet> reader) {
+    public void forEachRow(String sql, Collection<?> values, Action<ResultSet> reader) {
         run(
                 sql,
                 values,
@@ -111,9 +111,9 @@ public final class Sql {
                 });
     }
 
-    /** Like {@link #each}, for a query with {@code IN %s}. */
-    public void eachIn(String sql, Collection<UUID> ids, Action<ResultSet> reader) {
-        each(sql.formatted("(" + "?,".repeat(ids.size() - 1) + "?)"), ids, reader);
+    /** Like {@link #forEachRow}, for a query with {@code IN %s}. */
+    public void forEachRowIn(String sql, Collection<UUID> ids, Action<ResultSet> reader) {
+        forEachRow(sql.formatted("(" + "?,".repeat(ids.size() - 1) + "?)"), ids, reader);
     }
 
     private void run(String sql, Collection<?> values, Action<PreparedStatement> action) {

@@ -3,8 +3,8 @@
  * deleted afterwards, {@code RunningPlatform} is the one that {@code ./dao up} has started, and
  * {@code RemotePlatform} runs elsewhere.
  *
- * <p>{@link PlatformDatabases} connects to the databases with the services' accounts. {@link Space}
- * creates members and proposals through the public API.
+ * <p>{@link PlatformDatabases} connects to the databases with the services' accounts. {@link
+ * LoadTestSpace} creates members and proposals through the public API.
  */
 @NullMarked
 package com.rechain.dao.perf.platform;

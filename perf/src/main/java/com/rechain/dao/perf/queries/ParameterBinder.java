@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.queries;
 
-import com.rechain.dao.perf.queries.Placeholders.Compared;
+import com.rechain.dao.perf.queries.Placeholders.ComparedColumn;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -21,7 +21,7 @@ record ParameterBinder(SchemaSamples samples) {
 
     List<@Nullable Object> values(RecordedStatement statement) {
         Map<String, String> tables = Placeholders.tables(statement.sql());
-        List<Compared> compared = Placeholders.of(statement.sql());
+        List<ComparedColumn> compared = Placeholders.of(statement.sql());
         List<@Nullable Object> values = new ArrayList<>();
         for (int i = 0; i < compared.size(); i++) {
             String recorded =
@@ -32,7 +32,7 @@ record ParameterBinder(SchemaSamples samples) {
     }
 
     private @Nullable Object value(
-            Compared comparison, String recorded, Map<String, String> tables) {
+            ComparedColumn comparison, String recorded, Map<String, String> tables) {
         if (comparison.operator().equals("AGAINST")) {
             return SEARCHED;
         }
@@ -53,7 +53,7 @@ record ParameterBinder(SchemaSamples samples) {
     }
 
     /** The largest table of the statement that may have the column. */
-    private Optional<String> table(Compared comparison, Map<String, String> tables) {
+    private Optional<String> table(ComparedColumn comparison, Map<String, String> tables) {
         String named = tables.get(comparison.qualifier());
         boolean everywhere = comparison.name().endsWith("_id") || named == null;
         return tables.values().stream()

@@ -51,7 +51,7 @@ final class Placeholders {
      *
      * @param column with or without a table name; empty if it is not a column
      */
-    record Compared(String column, String operator) {
+    record ComparedColumn(String column, String operator) {
         String name() {
             return column.substring(column.lastIndexOf('.') + 1);
         }
@@ -63,8 +63,8 @@ final class Placeholders {
         }
     }
 
-    static List<Compared> of(String sql) {
-        List<Compared> found = new ArrayList<>();
+    static List<ComparedColumn> of(String sql) {
+        List<ComparedColumn> found = new ArrayList<>();
         boolean quoted = false;
         for (int i = 0; i < sql.length(); i++) {
             char c = sql.charAt(i);
@@ -77,18 +77,18 @@ final class Placeholders {
         return found;
     }
 
-    private static Compared before(String text) {
+    private static ComparedColumn before(String text) {
         if (SEARCHED.matcher(text).find()) {
-            return new Compared("", "AGAINST");
+            return new ComparedColumn("", "AGAINST");
         }
         Matcher listed = LISTED.matcher(text);
         if (listed.find()) {
-            return new Compared(listed.group(1).replace("`", ""), "IN");
+            return new ComparedColumn(listed.group(1).replace("`", ""), "IN");
         }
         Matcher compared = COMPARED.matcher(text);
         return compared.find()
-                ? new Compared(compared.group(1).replace("`", ""), compared.group(2))
-                : new Compared("", "");
+                ? new ComparedColumn(compared.group(1).replace("`", ""), compared.group(2))
+                : new ComparedColumn("", "");
     }
 
     /** The tables of a statement by alias, or by name without alias. */

@@ -33,7 +33,7 @@ final class SchemaSamples {
         readIndexes(schema);
         readForeignKeys(schema);
         for (String table : indexes.keySet()) {
-            long size = schema.number("SELECT COUNT(*) FROM " + table);
+            long size = schema.queryLong("SELECT COUNT(*) FROM " + table);
             sizes.put(table, size);
             rows.put(table, size == 0 ? Map.of() : row(schema, table, size));
         }
@@ -73,7 +73,7 @@ final class SchemaSamples {
                 SELECT table_name, index_name, non_unique, column_name, COALESCE(cardinality, 0) FROM information_schema.statistics
                 WHERE table_schema = DATABASE() ORDER BY table_name, index_name, seq_in_index\
                 """;
-        schema.each(sql, this::add);
+        schema.forEachRow(sql, this::add);
     }
 
     private void readForeignKeys(Sql schema) {
@@ -82,7 +82,8 @@ final class SchemaSamples {
                 SELECT table_name, column_name FROM information_schema.key_column_usage
                 WHERE table_schema = DATABASE() AND referenced_table_name IS NOT NULL AND ordinal_position = 1\
                 """;
-        schema.each(sql, row -> foreignKeyColumns.add(row.getString(1) + "." + row.getString(2)));
+        schema.forEachRow(
+                sql, row -> foreignKeyColumns.add(row.getString(1) + "." + row.getString(2)));
     }
 
     private void add(ResultSet row) throws SQLException {
@@ -121,7 +122,7 @@ final class SchemaSamples {
 
     private static Map<String, Object> first(Sql schema, String sql) {
         Map<String, Object> values = new HashMap<>();
-        schema.each(
+        schema.forEachRow(
                 sql,
                 row -> {
                     ResultSetMetaData columns = row.getMetaData();

@@ -4,7 +4,7 @@ package com.rechain.dao.perf.scenario;
 public record Band(double target, double warning, double critical) {
 
     /** The range that a figure is in. */
-    public enum Place {
+    public enum LimitRange {
         /** At or below the target. */
         TARGET,
         /** Above the target, but not alarming. */
@@ -13,13 +13,13 @@ public record Band(double target, double warning, double critical) {
         CRITICAL
     }
 
-    public Place of(double measured) {
+    public LimitRange rangeOf(double measured) {
         if (measured > critical) {
-            return Place.CRITICAL;
+            return LimitRange.CRITICAL;
         }
         if (measured > warning) {
-            return Place.WARNING;
+            return LimitRange.WARNING;
         }
-        return measured > target ? Place.ABOVE_TARGET : Place.TARGET;
+        return measured > target ? LimitRange.ABOVE_TARGET : LimitRange.TARGET;
     }
 }

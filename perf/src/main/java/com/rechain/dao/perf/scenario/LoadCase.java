@@ -39,7 +39,7 @@ public record LoadCase(
         return due;
     }
 
-    public int peak() {
+    public int peakRate() {
         return phases.stream()
                 .mapToInt(phase -> Math.max(phase.from(), phase.to()))
                 .max()
@@ -52,7 +52,7 @@ public record LoadCase(
         int end = 0;
         for (Phase phase : phases) {
             elapsed += phase.seconds();
-            if (phase.to() == peak()) {
+            if (phase.to() == peakRate()) {
                 end = elapsed;
             }
         }

@@ -32,12 +32,12 @@ public enum Scenario {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    public boolean votes() {
+    public boolean castsBallots() {
         return this == VOTING || this == VISITS;
     }
 
     /** Whether this is a main step: one whose requests count towards the test's rate. */
-    public boolean leads(String step) {
+    public boolean isMainStep(String step) {
         return leadStep.isEmpty() || leadStep.equals(step);
     }
 }

@@ -8,16 +8,16 @@ import java.util.Map;
 record ScenarioFile(
         int version,
         Bands bands,
-        Map<Scale, Judged> scales,
-        Map<TestType, Map<Scale, List<Multiple>>> shapes,
+        Map<Scale, ScaleSettings> scales,
+        Map<TestType, Map<Scale, List<RelativePhase>>> shapes,
         ReadMix reading,
         Map<Scenario, Map<TestType, Entry>> cells) {
 
     /** Whether latency and resource limits can fail a run at a scale. */
-    record Judged(boolean judged) {}
+    record ScaleSettings(boolean judged) {}
 
     /** A phase with rates as multiples of a test's rate. */
-    record Multiple(int seconds, double from, double to) {
+    record RelativePhase(int seconds, double from, double to) {
         Phase of(int rate) {
             return new Phase(seconds, times(rate, from), times(rate, to));
         }

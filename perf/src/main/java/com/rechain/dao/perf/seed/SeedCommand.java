@@ -1,6 +1,6 @@
 package com.rechain.dao.perf.seed;
 
-import com.rechain.dao.perf.check.Checks;
+import com.rechain.dao.perf.check.DataChecks;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
 import com.rechain.dao.perf.platform.PlatformDatabases;
@@ -54,7 +54,7 @@ public final class SeedCommand implements PerfCommand {
         SeedSize size = size(Clock.systemUTC());
         PlatformDatabases target = PlatformDatabases.running(root);
         new Seeding(target, System.out).seed(size);
-        return new Checks(target, System.out).run() ? 0 : 1;
+        return new DataChecks(target, System.out).run() ? 0 : 1;
     }
 
     SeedSize size(Clock clock) {

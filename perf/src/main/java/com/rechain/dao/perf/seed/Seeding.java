@@ -103,7 +103,7 @@ public final class Seeding {
 
     private void requireNotSeeded() {
         if (target.sql(Schema.USERS)
-                        .number("SELECT 1 FROM account WHERE handle = ?", PASSWORD_OWNER)
+                        .queryLong("SELECT 1 FROM account WHERE handle = ?", PASSWORD_OWNER)
                 == 1) {
             throw new UsageException(
                     "This platform was seeded before, or a seeding was interrupted: run ./dao down and ./dao reset first.");
@@ -114,7 +114,9 @@ public final class Seeding {
         SignedIn passwordOwner = SignedIn.register(target.anonymous(), PASSWORD_OWNER, PASSWORD);
         String select =
                 "SELECT secret FROM credential WHERE kind = 'PASSWORD' AND issuer = '' AND subject = ?";
-        return target.sql(Schema.USERS).texts(select, passwordOwner.id().toString()).getFirst();
+        return target.sql(Schema.USERS)
+                .queryStrings(select, passwordOwner.id().toString())
+                .getFirst();
     }
 
     private void printProgressUntilDone(Future<?> one, Future<?> other, long started) {
@@ -133,9 +135,9 @@ public final class Seeding {
     /** Returns when the replica has reached the primary's current heartbeat. */
     private void awaitReplica() throws SQLException {
         for (Schema schema : SEEDED) {
-            long beat = target.sql(schema).number(BEAT);
+            long beat = target.sql(schema).queryLong(BEAT);
             try (Connection replica = target.replica(schema)) {
-                if (!Await.until(REPLICATION, () -> Sql.on(replica).number(BEAT) >= beat)) {
+                if (!Await.until(REPLICATION, () -> Sql.on(replica).queryLong(BEAT) >= beat)) {
                     throw new SQLException("the replica did not catch up within 30 minutes");
                 }
             }

@@ -4,8 +4,8 @@
  * <p>{@code layout} computes the data from the sizes and a seed. {@code rows} writes it straight
  * into the schemas, with each service's own account and in large inserts. It also writes the rows
  * that event consumers would create, so no events are sent. Hashes and tallies come from the module
- * {@code tally}, which the services use too; {@link com.rechain.dao.perf.check.Checks} verifies the
- * result.
+ * {@code tally}, which the services use too; {@link com.rechain.dao.perf.check.DataChecks} verifies
+ * the result.
  */
 @NullMarked
 package com.rechain.dao.perf.seed;

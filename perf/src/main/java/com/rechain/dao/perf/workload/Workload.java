@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.workload;
 
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import java.util.List;
 import java.util.UUID;
 
@@ -83,7 +83,7 @@ public record Workload(List<String> tokens, UUID space, List<UUID> proposals) {
 
     public PlannedRequest login(long n) {
         String handle = WorkloadSetup.handle((int) (n % tokens.size()));
-        return PlannedRequest.post("/api/v1/auth/login", Space.credentials(handle));
+        return PlannedRequest.post("/api/v1/auth/login", LoadTestSpace.credentials(handle));
     }
 
     private PlannedRequest read(String path, long n) {

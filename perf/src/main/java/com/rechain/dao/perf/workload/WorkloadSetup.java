@@ -3,7 +3,7 @@ package com.rechain.dao.perf.workload;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.load.OpenLoop;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
@@ -36,7 +36,7 @@ public final class WorkloadSetup {
 
     /** Creates the space, its members, their proposals, and a ballot of each member on each. */
     public static Workload create(URI gateway) {
-        Space space = Space.create(ApiClient.of(gateway), SLUG, "Plants");
+        LoadTestSpace space = LoadTestSpace.create(ApiClient.of(gateway), SLUG, "Plants");
         List<String> tokens =
                 space.registerMembers(MEMBERS).stream().map(SignedIn::accessToken).toList();
         Workload workload = new Workload(tokens, space.id(), space.openProposals(PROPOSALS));
@@ -45,7 +45,7 @@ public final class WorkloadSetup {
     }
 
     static String handle(int member) {
-        return Space.handle(SLUG, member);
+        return LoadTestSpace.handle(SLUG, member);
     }
 
     private static void castAll(URI gateway, Workload workload) {

@@ -74,9 +74,9 @@ class ComparisonTest {
                 .filteredOn(line -> line.figure().equals(ComparedFigure.P50))
                 .singleElement()
                 .satisfies(line -> {
-                    assertThat(line.shown().ratio()).isCloseTo(0.8, within(0.03));
-                    assertThat(line.shown().low()).isLessThan(line.shown().ratio());
-                    assertThat(line.shown().high()).isGreaterThan(line.shown().ratio());
+                    assertThat(line.interval().ratio()).isCloseTo(0.8, within(0.03));
+                    assertThat(line.interval().low()).isLessThan(line.interval().ratio());
+                    assertThat(line.interval().high()).isGreaterThan(line.interval().ratio());
                 });
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.rechain.dao.perf.diagnose.cause.Cause;
-import com.rechain.dao.perf.diagnose.cause.Explanations;
+import com.rechain.dao.perf.diagnose.cause.CauseConsequences;
 import com.rechain.dao.perf.diagnose.cause.Finding;
 import com.rechain.dao.perf.diagnose.cause.Remedy;
 import com.rechain.dao.perf.diagnose.figure.Figures;
@@ -204,9 +204,9 @@ class DiagnosisTest {
     @ParameterizedTest
     @EnumSource(Cause.class)
     void explanationsHaveNoCycles(Cause cause) {
-        assertThat(Explanations.of(cause))
-                .noneMatch(explained -> Explanations.of(explained).contains(cause));
-        assertThat(Explanations.of(cause)).doesNotContain(cause);
+        assertThat(CauseConsequences.of(cause))
+                .noneMatch(explained -> CauseConsequences.of(explained).contains(cause));
+        assertThat(CauseConsequences.of(cause)).doesNotContain(cause);
     }
 
     @Test

@@ -46,7 +46,7 @@ class LabPlanTest {
         LabPlan plan = LabPlan.full(List.of(registration, voting), tools);
 
         assertThat(plan.steps()).hasSize(6).doesNotHaveDuplicates();
-        assertThat(plan.cells()).containsExactly(registration, voting);
+        assertThat(plan.loadCases()).containsExactly(registration, voting);
     }
 
     @Test

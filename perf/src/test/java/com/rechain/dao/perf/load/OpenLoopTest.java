@@ -154,7 +154,7 @@ class OpenLoopTest {
                         Duration.ofMillis(took),
                         Duration.ZERO);
 
-        assertThat(result.held()).isEqualTo(isHeld);
+        assertThat(result.heldRate()).isEqualTo(isHeld);
     }
 
     @Test
@@ -173,7 +173,7 @@ class OpenLoopTest {
     void aRunWithFailuresIsNotHeld() {
         LoadResult result = load.run(100, Duration.ofMillis(200), n -> PlannedRequest.get("/" + n));
 
-        assertThat(result.held()).isFalse();
+        assertThat(result.heldRate()).isFalse();
     }
 
     @Test
@@ -189,8 +189,8 @@ class OpenLoopTest {
                             return PlannedRequest.get("/" + n);
                         });
 
-        assertThat(result.millis(100)).isGreaterThanOrEqualTo(395);
-        assertThat(result.millis(50)).isGreaterThan(100);
+        assertThat(result.percentileMillis(100)).isGreaterThanOrEqualTo(395);
+        assertThat(result.percentileMillis(50)).isGreaterThan(100);
         assertThat(result.sent()).isEqualTo(50);
     }
 
@@ -216,7 +216,7 @@ class OpenLoopTest {
                         });
 
         assertThat(result.intended()).isEqualTo(50);
-        assertThat(late.counts()).isFalse();
+        assertThat(late.wasSentAsPlanned()).isFalse();
     }
 
     @Test
@@ -250,7 +250,7 @@ class OpenLoopTest {
 
         assertThat(both.sent()).isEqualTo(20);
         assertThat(both.statuses()).isEqualTo(Map.of(200, 18L, 503, 2L));
-        assertThat(both.took()).isGreaterThan(first.took());
+        assertThat(both.totalDuration()).isGreaterThan(first.totalDuration());
     }
 
     @Test

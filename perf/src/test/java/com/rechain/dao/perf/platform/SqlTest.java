@@ -17,7 +17,7 @@ class SqlTest {
     @Test
     void idsAreBoundAsBytesAndABorrowedConnectionStaysOpen() {
         Sql.on(recording(Connection.class))
-                .eachIn("id IN %s", List.of(new UUID(1, 2), new UUID(0, 0)), _ -> {});
+                .forEachRowIn("id IN %s", List.of(new UUID(1, 2), new UUID(0, 0)), _ -> {});
 
         assertThat(calls)
                 .startsWith(
@@ -28,7 +28,7 @@ class SqlTest {
 
     @Test
     void anOwnConnectionIsClosed() {
-        assertThat(Sql.opening(() -> recording(Connection.class)).number("SELECT 1")).isZero();
+        assertThat(Sql.opening(() -> recording(Connection.class)).queryLong("SELECT 1")).isZero();
         assertThat(calls).endsWith("Connection.close");
     }
 

@@ -2,7 +2,7 @@ package com.rechain.dao.perf.queries;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.perf.queries.Placeholders.Compared;
+import com.rechain.dao.perf.queries.Placeholders.ComparedColumn;
 import org.junit.jupiter.api.Test;
 
 class PlaceholdersTest {
@@ -12,17 +12,17 @@ class PlaceholdersTest {
                         Placeholders.of(
                                 "SELECT 1 FROM box b WHERE b.id = ? AND state IN (?, ?) AND ends_at <= ? LIMIT ?"))
                 .containsExactly(
-                        new Compared("b.id", "="),
-                        new Compared("state", "IN"),
-                        new Compared("state", "IN"),
-                        new Compared("ends_at", "<="),
-                        new Compared("", ""));
+                        new ComparedColumn("b.id", "="),
+                        new ComparedColumn("state", "IN"),
+                        new ComparedColumn("state", "IN"),
+                        new ComparedColumn("ends_at", "<="),
+                        new ComparedColumn("", ""));
     }
 
     @Test
     void questionMarksInTextsAreIgnored() {
         assertThat(Placeholders.of("SELECT '?' FROM box WHERE id = ?"))
-                .containsExactly(new Compared("id", "="));
+                .containsExactly(new ComparedColumn("id", "="));
     }
 
     @Test
@@ -30,7 +30,7 @@ class PlaceholdersTest {
         assertThat(
                         Placeholders.of(
                                 "SELECT 1 FROM p WHERE MATCH (a, b) AGAINST (? IN BOOLEAN MODE)"))
-                .containsExactly(new Compared("", "AGAINST"));
+                .containsExactly(new ComparedColumn("", "AGAINST"));
     }
 
     @Test

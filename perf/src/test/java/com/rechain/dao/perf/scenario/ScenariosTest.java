@@ -26,7 +26,7 @@ class ScenariosTest {
                 for (Scale scale : Scale.values()) {
                     LoadCase cell = scenarios.loadCase(type, scenario, scale);
                     assertThat(cell.intended()).isPositive();
-                    assertThat(cell.peak()).isPositive();
+                    assertThat(cell.peakRate()).isPositive();
                 }
             }
         }
@@ -65,7 +65,7 @@ class ScenariosTest {
                         new Phase(30, 3000, 3000),
                         new Phase(1, 3000, 300),
                         new Phase(60, 300, 300));
-        assertThat(spike.peak()).isEqualTo(3000);
+        assertThat(spike.peakRate()).isEqualTo(3000);
         assertThat(spike.peakEnd()).isEqualTo(91);
     }
 

@@ -51,7 +51,7 @@ class LayoutTest {
             Turnout turnout =
                     new Turnout(layout, new ElectoralRoll(layout, proposal.space()), proposal);
             for (int member = 0; member < layout.members(proposal.space()); member++) {
-                if (turnout.votes(member)) {
+                if (turnout.castsBallot(member)) {
                     assertThat(turnout.castAt(member))
                             .isAfter(proposal.startsAt())
                             .isBefore(proposal.endsAt())

@@ -1,7 +1,7 @@
 package com.rechain.dao.test.backing;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.services.Schema;
@@ -66,9 +66,9 @@ public final class BackingServicesResource implements QuarkusTestResourceLifecyc
 
     private static Map<String, String> database(BackingServices backing, Schema schema) {
         Secrets secrets = backing.secrets();
-        Account owner = SchemaRole.OWNER.accountIn(schema, secrets);
-        Account app = SchemaRole.APP.accountIn(schema, secrets);
-        Account read = SchemaRole.READ.accountIn(schema, secrets);
+        DatabaseAccount owner = SchemaRole.OWNER.accountIn(schema, secrets);
+        DatabaseAccount app = SchemaRole.APP.accountIn(schema, secrets);
+        DatabaseAccount read = SchemaRole.READ.accountIn(schema, secrets);
         Map<String, String> config = new LinkedHashMap<>();
         config.put("DAO_DB_PRIMARY_URL", backing.primary().jdbcUrl(schema));
         config.put("DAO_DB_USERNAME", app.name());

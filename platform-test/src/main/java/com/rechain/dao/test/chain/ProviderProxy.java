@@ -2,7 +2,7 @@ package com.rechain.dao.test.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.chain.LocalChain;
-import com.rechain.dao.test.chain.Provider.Fault;
+import com.rechain.dao.test.chain.FaultyRpcHandler.Fault;
 import com.rechain.dao.test.fake.HttpStub;
 
 /**
@@ -23,7 +23,7 @@ public final class ProviderProxy implements AutoCloseable {
     }
 
     public static ProviderProxy inFrontOf(LocalChain chain) {
-        HttpStub server = HttpStub.start(new Provider(chain)::handle);
+        HttpStub server = HttpStub.start(new FaultyRpcHandler(chain)::handle);
         return new ProviderProxy(server.url() + "/v3/" + SECRET, server::close);
     }
 
@@ -33,7 +33,7 @@ public final class ProviderProxy implements AutoCloseable {
 
     /** Removes all faults, and sets the counts of calls to zero. */
     public ProviderProxy reset() {
-        control.rpc(Provider.RESET);
+        control.rpc(FaultyRpcHandler.RESET);
         return this;
     }
 
@@ -96,17 +96,17 @@ public final class ProviderProxy implements AutoCloseable {
 
     /** Lets {@code calls} more calls of a method succeed, and fails all later ones. */
     public ProviderProxy failAfter(String method, int calls) {
-        control.rpc(Provider.FAIL_AFTER, method, calls);
+        control.rpc(FaultyRpcHandler.FAIL_AFTER, method, calls);
         return this;
     }
 
     /** The number of calls since the last reset, including refused ones. */
     public int calls() {
-        return control.rpc(Provider.CALLS).valueStream().mapToInt(JsonNode::asInt).sum();
+        return control.rpc(FaultyRpcHandler.CALLS).valueStream().mapToInt(JsonNode::asInt).sum();
     }
 
     public int calls(String method) {
-        return control.rpc(Provider.CALLS).path(method).asInt();
+        return control.rpc(FaultyRpcHandler.CALLS).path(method).asInt();
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class ProviderProxy implements AutoCloseable {
     }
 
     private ProviderProxy set(Fault fault, long value) {
-        control.rpc(Provider.SET, fault, value);
+        control.rpc(FaultyRpcHandler.SET, fault, value);
         return this;
     }
 }

@@ -46,7 +46,7 @@ public final class EventContract {
 
     private static JsonSchema schema(Path file) {
         try {
-            return SCHEMAS.getSchema(ListedValues.enforce(JSON.readTree(file.toFile())));
+            return SCHEMAS.getSchema(OpenEnumEnforcer.enforce(JSON.readTree(file.toFile())));
         } catch (IOException e) {
             throw new UncheckedIOException("no contract " + file, e);
         }

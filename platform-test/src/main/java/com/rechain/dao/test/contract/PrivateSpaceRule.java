@@ -21,8 +21,8 @@ public final class PrivateSpaceRule {
     private static final String HIDDEN = "404 not-found";
 
     private final String service;
-    private final List<Operation> inSpaces = new ArrayList<>();
-    private final List<Operation> streams = new ArrayList<>();
+    private final List<ContractOperation> inSpaces = new ArrayList<>();
+    private final List<ContractOperation> streams = new ArrayList<>();
     private final Set<String> elsewhere = new TreeSet<>();
 
     private PrivateSpaceRule(String service) {
@@ -43,7 +43,7 @@ public final class PrivateSpaceRule {
 
     /** Declares an operation with a body that a member could send. */
     public PrivateSpaceRule hidesWith(String body, String operation) {
-        inSpaces.add(Operation.of(operation, body));
+        inSpaces.add(ContractOperation.of(operation, body));
         return this;
     }
 
@@ -52,7 +52,7 @@ public final class PrivateSpaceRule {
      * response would never end.
      */
     public PrivateSpaceRule hidesStream(String operation) {
-        streams.add(Operation.of(operation, ""));
+        streams.add(ContractOperation.of(operation, ""));
         return this;
     }
 
@@ -72,7 +72,7 @@ public final class PrivateSpaceRule {
         streams.forEach(operation -> declared.add(operation.name()));
         assertThat(declared)
                 .as("operations of %s that say how they treat private spaces", service)
-                .containsExactlyElementsOf(Operation.ofContract(service));
+                .containsExactlyElementsOf(ContractOperation.ofContract(service));
     }
 
     /**
@@ -85,14 +85,14 @@ public final class PrivateSpaceRule {
             Supplier<RequestSpecification> member,
             Map<String, ?> values) {
         SoftAssertions answers = new SoftAssertions();
-        List<Operation> all = new ArrayList<>(inSpaces);
+        List<ContractOperation> all = new ArrayList<>(inSpaces);
         all.addAll(streams);
-        for (Operation operation : all) {
+        for (ContractOperation operation : all) {
             answers.assertThat(answer(operation.send(former.get(), values)))
                     .as("%s for a former member", operation.name())
                     .isEqualTo(HIDDEN);
         }
-        for (Operation operation : inSpaces) {
+        for (ContractOperation operation : inSpaces) {
             answers.assertThat(answer(operation.send(member.get(), values)))
                     .as("%s for a member", operation.name())
                     .isNotEqualTo(HIDDEN)

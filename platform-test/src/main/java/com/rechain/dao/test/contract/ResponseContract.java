@@ -61,7 +61,8 @@ public final class ResponseContract implements Filter {
     static ResponseContract of(Path file) {
         try {
             JsonNode contract = OpenApiReferences.inlined(new YAMLMapper().readTree(file.toFile()));
-            forbidUnknownFields(ListedValues.enforce(contract).path("components").path("schemas"));
+            forbidUnknownFields(
+                    OpenEnumEnforcer.enforce(contract).path("components").path("schemas"));
             return new ResponseContract(contract);
         } catch (IOException e) {
             throw new UncheckedIOException("no contract " + file, e);

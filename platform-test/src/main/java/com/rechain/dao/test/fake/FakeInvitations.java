@@ -65,7 +65,8 @@ public final class FakeInvitations {
         if (space.member(userId).isEmpty()) {
             Instant now = Instant.now();
             space.add(userId, "MEMBER", BigInteger.ZERO);
-            space.weigh(userId, now, BigInteger.valueOf(weights.getOrDefault(invitationId, 1L)));
+            space.setWeight(
+                    userId, now, BigInteger.valueOf(weights.getOrDefault(invitationId, 1L)));
             joinedAt.put(userId, now);
         }
     }

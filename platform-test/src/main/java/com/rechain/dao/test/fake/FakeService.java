@@ -48,7 +48,7 @@ public class FakeService implements AutoCloseable {
     }
 
     /** Simulates an outage: from now on it answers 503, except for the key set. */
-    public void goAway() {
+    public void startOutage() {
         unavailable = true;
     }
 
@@ -58,12 +58,12 @@ public class FakeService implements AutoCloseable {
     }
 
     /** From now on, cuts each response off before its body is complete. */
-    public void breakOff() {
+    public void truncateResponses() {
         breakingOff = true;
     }
 
     /** Ends all faults. */
-    public void comeBack() {
+    public void clearFaults() {
         unavailable = false;
         breakingOff = false;
         hangUps.set(0);

@@ -55,7 +55,7 @@ public final class FakeServices implements QuarkusTestResourceLifecycleManager {
     @Override
     public void inject(TestInjector injector) {
         for (FakeService fake : RUNNING.values()) {
-            fake.comeBack();
+            fake.clearFaults();
             injector.injectIntoFields(fake, field -> field.getType() == fake.getClass());
         }
     }

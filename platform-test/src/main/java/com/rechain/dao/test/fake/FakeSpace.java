@@ -85,11 +85,11 @@ public final class FakeSpace {
     /** Adds a member, or changes role and weight from the beginning of time. */
     public void add(UUID userId, String role, BigInteger weight) {
         roles.put(userId.toString(), role);
-        weigh(userId, Instant.EPOCH, weight);
+        setWeight(userId, Instant.EPOCH, weight);
     }
 
     /** Sets the weight from {@code effectiveAt} on. */
-    public void weigh(UUID userId, Instant effectiveAt, BigInteger weight) {
+    public void setWeight(UUID userId, Instant effectiveAt, BigInteger weight) {
         weights.computeIfAbsent(userId.toString(), _ -> new ConcurrentSkipListMap<>())
                 .put(effectiveAt, weight);
     }
@@ -108,7 +108,7 @@ public final class FakeSpace {
     /** Ends the membership. Past weights are kept. */
     public void remove(UUID userId) {
         roles.remove(userId.toString());
-        weigh(userId, Instant.now(), BigInteger.ZERO);
+        setWeight(userId, Instant.now(), BigInteger.ZERO);
     }
 
     /** Begins a new membership of a former member, with the role MEMBER and weight 0. */

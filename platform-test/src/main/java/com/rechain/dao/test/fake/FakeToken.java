@@ -125,11 +125,11 @@ public final class FakeToken {
         refusal = new FakeService.Reply(503, "{\"waitingFor\":\"%s\"}".formatted(reason));
     }
 
-    public void stopAddingUp() {
+    public void reportSupplyMismatch() {
         refusal = FakeService.problem(409, "state-conflict");
     }
 
-    public void haveTooManyHolders() {
+    public void reportTooManyHolders() {
         refusal = FakeService.problem(422, "too-many-holders");
     }
 

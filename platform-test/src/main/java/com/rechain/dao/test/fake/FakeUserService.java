@@ -22,7 +22,7 @@ public final class FakeUserService extends FakeService {
     private final FakePeople people = new FakePeople(this);
     private final FakeAudits audits = new FakeAudits(this);
     private final FakeLinks links = new FakeLinks(this);
-    private final FakeTokens tokens = new FakeTokens(this);
+    private final FakeChainRoutes tokens = new FakeChainRoutes(this);
     private final List<UUID> endedSessions = new CopyOnWriteArrayList<>();
 
     private interface SpaceRoute {
@@ -79,7 +79,7 @@ public final class FakeUserService extends FakeService {
     }
 
     /** Makes a person an operator of the platform. */
-    public void appoint(UUID userId) {
+    public void appointOperator(UUID userId) {
         operators.add(userId);
     }
 

@@ -16,7 +16,7 @@ public final class StatementRecorder implements StatementListener {
         try {
             if (query instanceof JdbcPreparedStatement prepared) {
                 BindValue[] parameters = prepared.getQueryBindings().getBindValues();
-                StatementsAbout.recordIfWanted(prepared.getPreparedSql(), parameters);
+                StatementsWithId.recordIfWanted(prepared.getPreparedSql(), parameters);
                 RecordedStatements.recordAll(prepared.getPreparedSql(), parameters);
             } else {
                 RecordedStatements.recordAll(sql.get());

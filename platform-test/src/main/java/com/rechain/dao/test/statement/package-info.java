@@ -5,7 +5,7 @@
  * com.rechain.dao.test.statement.StatementLog} records the text with its values, because they
  * decide which shards a statement uses. {@link com.rechain.dao.test.statement.WrittenSql} finds the
  * SQL in the code, whether it was issued or not. {@link
- * com.rechain.dao.test.statement.StatementsAbout} collects the statements that use a given id.
+ * com.rechain.dao.test.statement.StatementsWithId} collects the statements that use a given id.
  */
 @NullMarked
 package com.rechain.dao.test.statement;

@@ -4,7 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.test.statement.StatementsAbout;
+import com.rechain.dao.test.statement.StatementsWithId;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -93,7 +93,7 @@ public final class PersonColumns {
     /** Asserts that the export of a person's data reads all columns but the exceptions. */
     public void assertArchived(BackingServices backing, UUID person, Set<?>... exceptions) {
         List<String> reads =
-                StatementsAbout.during(
+                StatementsWithId.during(
                         person,
                         () ->
                                 given().header(
@@ -113,7 +113,7 @@ public final class PersonColumns {
      * columns but the exceptions.
      */
     public void assertRemoved(UUID person, Runnable closing, Set<?>... exceptions) {
-        List<String> changes = StatementsAbout.during(person, closing);
+        List<String> changes = StatementsWithId.during(person, closing);
 
         assertThat(unchangedBy(changes))
                 .as(

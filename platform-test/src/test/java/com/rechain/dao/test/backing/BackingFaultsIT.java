@@ -3,10 +3,10 @@ package com.rechain.dao.test.backing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.Redis;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.devstack.launch.Await;
@@ -126,7 +126,7 @@ class BackingFaultsIT {
         }
     }
 
-    private static Account account(SchemaRole role) {
+    private static DatabaseAccount account(SchemaRole role) {
         return role.accountIn(Schema.USERS, BACKING.secrets());
     }
 }

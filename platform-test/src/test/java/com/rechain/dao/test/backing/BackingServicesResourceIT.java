@@ -72,7 +72,7 @@ class BackingServicesResourceIT {
         }
 
         clock.stopAt(Instant.EPOCH);
-        users.goAway();
+        users.startOutage();
     }
 
     @Test

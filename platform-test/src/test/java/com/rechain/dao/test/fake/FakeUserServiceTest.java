@@ -73,7 +73,7 @@ class FakeUserServiceTest {
     @Test
     void anElectorateHasTheWeightsOfItsInstant() {
         UUID voter = space.aMember(1);
-        space.weigh(voter, Instant.parse(PAST).plusNanos(1), BigInteger.TEN);
+        space.setWeight(voter, Instant.parse(PAST).plusNanos(1), BigInteger.TEN);
 
         internal("/electorate?at=" + PAST).then().body("entries.weight", contains("1"));
     }
@@ -85,10 +85,10 @@ class FakeUserServiceTest {
 
     @Test
     void itCanBeAwayAndComeBack() {
-        users.goAway();
+        users.startOutage();
         internal("").then().statusCode(503);
 
-        users.comeBack();
+        users.clearFaults();
         internal("").then().statusCode(200).body("visibility", equalTo("PUBLIC"));
     }
 
@@ -97,11 +97,11 @@ class FakeUserServiceTest {
         users.hangUp(100);
         assertThatIOException().isThrownBy(() -> internal("").asString());
 
-        users.comeBack();
-        users.breakOff();
+        users.clearFaults();
+        users.truncateResponses();
         assertThatIOException().isThrownBy(() -> internal("").asString());
 
-        users.comeBack();
+        users.clearFaults();
         internal("").then().statusCode(200);
     }
 

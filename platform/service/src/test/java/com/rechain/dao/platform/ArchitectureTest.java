@@ -1,6 +1,6 @@
 package com.rechain.dao.platform;
 
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.test.architecture.PackageRules;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -13,7 +13,11 @@ class ArchitectureTest {
     // Imported by location, because platform/core has the same package prefix.
     private static final JavaClasses CLASSES =
             new ClassFileImporter()
-                    .importUrl(Activity.class.getProtectionDomain().getCodeSource().getLocation());
+                    .importUrl(
+                            InstanceActivity.class
+                                    .getProtectionDomain()
+                                    .getCodeSource()
+                                    .getLocation());
 
     @Test
     void everyClassIsInALayerAndUsesNoHigherOne() {

@@ -7,12 +7,12 @@ import com.rechain.dao.platform.domain.meeting.MeetingState;
 import org.jspecify.annotations.Nullable;
 
 /** A meeting in a calendar. It omits how to join online, because non-members read calendars too. */
-record CalendarMeeting(CalendarVote entry, @Nullable String place, MeetingForm form) {
+record CalendarMeeting(CalendarEvent entry, @Nullable String place, MeetingForm form) {
 
     static CalendarMeeting of(Meeting meeting) {
         MeetingDetails details = meeting.details();
         return new CalendarMeeting(
-                new CalendarVote(
+                new CalendarEvent(
                         meeting.id(),
                         details.title(),
                         details.startsAt(),

@@ -38,7 +38,7 @@ public class CalendarReads {
         this.clock = clock;
     }
 
-    List<CalendarVote> votes(UUID spaceId) {
+    List<CalendarEvent> votes(UUID spaceId) {
         return reads.read(connection ->
                 Sql.of(READ)
                         .with(spaceId, clock.instant().minus(PAST), MAX_VOTES)
@@ -58,8 +58,8 @@ public class CalendarReads {
                                                 MeetingForm.valueOf(row.getString(9)))));
     }
 
-    private static CalendarVote vote(ResultSet row) throws SQLException {
-        return new CalendarVote(
+    private static CalendarEvent vote(ResultSet row) throws SQLException {
+        return new CalendarEvent(
                 Columns.id(row, 1),
                 row.getString(2),
                 Columns.instant(row, 3),

@@ -3,7 +3,7 @@ package com.rechain.dao.proposal.calendar;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -48,7 +48,7 @@ public class CalendarResource {
     private static final String CALENDAR = "text/calendar";
 
     private final CalendarReads votes;
-    private final CalendarAddresses addresses;
+    private final SecretCalendarUrls addresses;
     private final ProposalAccess access;
     private final SpaceDirectory spaces;
     private final SpacePermissions permissions;
@@ -57,7 +57,7 @@ public class CalendarResource {
 
     CalendarResource(
             CalendarReads votes,
-            CalendarAddresses addresses,
+            SecretCalendarUrls addresses,
             ProposalAccess access,
             SpaceDirectory spaces,
             SpacePermissions permissions,
@@ -152,7 +152,7 @@ public class CalendarResource {
                                                 spaceId,
                                                 "/api/v1/proposals/calendar/"
                                                         + addresses.renew(spaceId, userId)))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                                 .build());
     }
 
@@ -181,7 +181,7 @@ public class CalendarResource {
                         ? Response.notModified()
                         : Response.ok(text).type(CALENDAR + "; charset=utf-8");
         return response.header(HttpHeaders.ETAG, etag)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 

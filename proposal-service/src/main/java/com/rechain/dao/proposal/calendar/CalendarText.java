@@ -38,7 +38,7 @@ public final class CalendarText {
      */
     static String of(
             String spaceName,
-            List<CalendarVote> votes,
+            List<CalendarEvent> votes,
             List<CalendarMeeting> meetings,
             String publicUrl) {
         CalendarText calendar = new CalendarText();
@@ -66,7 +66,7 @@ public final class CalendarText {
         line("END", "VTIMEZONE");
     }
 
-    private void vote(CalendarVote vote, String url) {
+    private void vote(CalendarEvent vote, String url) {
         begin(vote, url);
         // Do not mark the time as busy, because a vote can last for days.
         line("TRANSP", "TRANSPARENT");
@@ -82,7 +82,7 @@ public final class CalendarText {
         line("END", "VEVENT");
     }
 
-    private void begin(CalendarVote vote, String url) {
+    private void begin(CalendarEvent vote, String url) {
         line("BEGIN", "VEVENT");
         line("UID", vote.id().toString());
         line("DTSTAMP", time(vote.updatedAt()));

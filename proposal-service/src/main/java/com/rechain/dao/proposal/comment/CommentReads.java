@@ -80,9 +80,9 @@ public class CommentReads {
                         ResponseCacheFactory.<Key>named(
                                         "comments", "the first comments of a proposal")
                                 .keyedBy("its id, and the size of the page", Key::parse)
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .upTo(config.cache().maximumBytes())
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(key -> List.of(tag(key.proposalId())))
                                 .purgingAtTheEdge(TAG)
                                 .loadedBy(this::load)

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -128,7 +128,9 @@ public class CommentResource {
                     id,
                     _ ->
                             Response.ok(reads.page(id, size, cursor))
-                                    .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                                    .header(
+                                            HttpHeaders.CACHE_CONTROL,
+                                            CacheControlValues.FOR_THE_CALLER)
                                     .build());
         }
         return AccessResponses.whenVisible(
@@ -229,7 +231,7 @@ public class CommentResource {
     private static List<String> tags(UUID id, UUID spaceId) {
         return Stream.concat(
                         Stream.of(CommentReads.tag(id)),
-                        ProposalCacheTags.atTheEdge(id, spaceId).stream())
+                        ProposalCacheTags.forCdn(id, spaceId).stream())
                 .toList();
     }
 }

@@ -21,7 +21,7 @@ public final class CommentRows {
             FROM comment\
             """;
     private static final String FIND = COLUMNS + " WHERE id = ? AND proposal_id = ?";
-    private static final String KEEP =
+    private static final String SAVE_REVISION =
             "INSERT INTO comment_revision (comment_id, revision, body, written_at) VALUES (?, ?, ?, ?)";
     private static final String EDIT =
             "UPDATE comment SET body = ?, revision = revision + 1, edited_at = ? WHERE id = ?";
@@ -113,7 +113,7 @@ public final class CommentRows {
 
     private static void saveRevision(Connection connection, StoredComment comment)
             throws SQLException {
-        Sql.of(KEEP)
+        Sql.of(SAVE_REVISION)
                 .with(comment.id(), comment.revision(), comment.body(), comment.writtenAt())
                 .update(connection);
     }

@@ -10,7 +10,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.comment.discussion.ModerationAction;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog;
-import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
+import com.rechain.dao.proposal.comment.discussion.ModerationLog.ModerationTarget;
 import com.rechain.dao.proposal.file.ReferencedFiles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -139,7 +139,7 @@ public class CommentService {
                     CommentRows.takeDown(
                             connection, comment, callerId, keepForModerators, clock.instant()));
             if (!keepForModerators) {
-                files.forget(comment.proposalId(), comment.id());
+                files.deleteReferences(comment.proposalId(), comment.id());
             }
             if (!isAuthor) {
                 primary.call(connection ->
@@ -147,7 +147,7 @@ public class CommentService {
                 log.add(
                         ModerationAction.COMMENT_TAKEN_DOWN,
                         callerId,
-                        new Subject(
+                        new ModerationTarget(
                                 spaceId,
                                 comment.proposalId(),
                                 comment.id(),

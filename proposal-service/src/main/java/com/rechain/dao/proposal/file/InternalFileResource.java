@@ -27,6 +27,6 @@ public class InternalFileResource {
     @POST
     @Operation(hidden = true)
     public FileUseView used(@NotNull @Valid FileUseRequest request) {
-        return files.among(request);
+        return files.filterInUse(request);
     }
 }

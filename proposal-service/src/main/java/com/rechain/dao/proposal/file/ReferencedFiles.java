@@ -26,15 +26,15 @@ import java.util.stream.Collectors;
  */
 @ApplicationScoped
 public class ReferencedFiles {
-    private static final String OF =
+    private static final String FIND_BY_SUBJECT =
             "SELECT file_hash FROM file_reference WHERE proposal_id = ? AND subject_id = ?";
     private static final String ADD =
             "INSERT INTO file_reference (proposal_id, subject_id, file_hash) VALUES (?, ?, ?)";
-    private static final String FORGET =
+    private static final String DELETE =
             "DELETE FROM file_reference WHERE proposal_id = ? AND subject_id = ?";
     // Selects the files that only this comment uses. References from other spaces and drafts are
     // ignored, or people could use them to keep a hidden comment's file visible.
-    private static final String ONLY_OF =
+    private static final String FIND_USED_ONLY_BY =
             """
             SELECT r.file_hash FROM file_reference r
             WHERE r.proposal_id = ? AND r.subject_id = ? AND NOT EXISTS (
@@ -86,7 +86,7 @@ public class ReferencedFiles {
     private static int add(
             Connection connection, UUID proposalId, UUID subjectId, Set<String> hashes)
             throws SQLException {
-        hashes.removeAll(of(connection, proposalId, subjectId));
+        hashes.removeAll(fileHashes(connection, proposalId, subjectId));
         int added = 0;
         for (String hash : hashes) {
             added += Sql.of(ADD).with(proposalId, subjectId, hash).update(connection);
@@ -108,18 +108,18 @@ public class ReferencedFiles {
 
     /** Removes the references of a comment whose texts were erased. */
     @Transactional(TxType.MANDATORY)
-    public void forget(UUID proposalId, UUID commentId) {
-        primary.call(Sql.of(FORGET).with(proposalId, commentId)::update);
+    public void deleteReferences(UUID proposalId, UUID commentId) {
+        primary.call(Sql.of(DELETE).with(proposalId, commentId)::update);
     }
 
-    public List<String> of(UUID proposalId, UUID commentId) {
-        return primary.call(connection -> of(connection, proposalId, commentId));
+    public List<String> fileHashes(UUID proposalId, UUID commentId) {
+        return primary.call(connection -> fileHashes(connection, proposalId, commentId));
     }
 
     /** The files of a comment to which no other readable text of the space refers. */
     public List<String> usedOnlyBy(UUID spaceId, UUID proposalId, UUID commentId) {
         return primary.call(connection ->
-                Sql.of(ONLY_OF)
+                Sql.of(FIND_USED_ONLY_BY)
                         .with(proposalId, commentId, spaceId, spaceId)
                         .list(connection, row -> row.getString(1)));
     }
@@ -130,7 +130,7 @@ public class ReferencedFiles {
     }
 
     /** Filters the requested files to the ones in use. */
-    FileUseView among(FileUseRequest request) {
+    FileUseView filterInUse(FileUseRequest request) {
         return primary.call(connection -> {
             Set<String> used = new TreeSet<>(FileUseView.of(connection, request).used());
             List<String> keys = request.keys();
@@ -144,8 +144,10 @@ public class ReferencedFiles {
         });
     }
 
-    private static List<String> of(Connection connection, UUID proposalId, UUID subjectId)
+    private static List<String> fileHashes(Connection connection, UUID proposalId, UUID subjectId)
             throws SQLException {
-        return Sql.of(OF).with(proposalId, subjectId).list(connection, row -> row.getString(1));
+        return Sql.of(FIND_BY_SUBJECT)
+                .with(proposalId, subjectId)
+                .list(connection, row -> row.getString(1));
     }
 }

@@ -95,7 +95,7 @@ public final class MeetingChange {
 
     public void requireState(MeetingState... allowed) {
         if (!List.of(allowed).contains(state)) {
-            Refusals.refuse(Refusals.wrongState(state));
+            MeetingRefusals.refuse(MeetingRefusals.wrongState(state));
         }
     }
 
@@ -111,7 +111,7 @@ public final class MeetingChange {
     /** Requires an unfinished meeting that is held in a room or online, not by postal vote. */
     public void requireLive() {
         requireUnfinished();
-        Refusals.require(
+        MeetingRefusals.require(
                 !isPostal(),
                 ProposalProblem.MEETING_STATE,
                 "A postal meeting votes once on each item, as the notice has it.");
@@ -164,8 +164,8 @@ public final class MeetingChange {
 
     /** Refuses the change if its caller has read another version. */
     public void requireVersion(IfMatch expected) {
-        Refusals.require(
-                expected.accepts(MeetingCalls.etag(before)),
+        MeetingRefusals.require(
+                expected.accepts(MeetingRouteSteps.etag(before)),
                 PlatformProblem.PRECONDITION_FAILED,
                 "The meeting has changed since you read it. Read it again, and repeat your request.");
     }

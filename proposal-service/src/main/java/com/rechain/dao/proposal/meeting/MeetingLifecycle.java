@@ -62,7 +62,7 @@ public class MeetingLifecycle {
 
     /** The meeting on the primary. */
     public Meeting require(UUID id) {
-        return rows.findOnPrimary(id).orElseThrow(() -> Refusals.noMeeting(id));
+        return rows.findOnPrimary(id).orElseThrow(() -> MeetingRefusals.noMeeting(id));
     }
 
     /** Stores a draft. New meetings per day are limited: members cannot turn off their mails. */
@@ -71,7 +71,7 @@ public class MeetingLifecycle {
         Instant now = clock.instant();
         int max = MeetingLimits.MEETINGS_A_DAY;
         if (rows.countCreatedSince(draft.spaceId(), now.minus(Duration.ofDays(1))) >= max) {
-            Refusals.refuse(
+            MeetingRefusals.refuse(
                     ProposalProblem.SPACE_LIMIT_REACHED
                             .with(
                                     "A space can have %d new meetings in 24 hours. Delete a draft, or wait."
@@ -120,7 +120,7 @@ public class MeetingLifecycle {
 
     private MeetingChange lock(UUID id) {
         return new MeetingChange(
-                rows.lock(id).orElseThrow(() -> Refusals.noMeeting(id)), clock.instant());
+                rows.lock(id).orElseThrow(() -> MeetingRefusals.noMeeting(id)), clock.instant());
     }
 
     private void announce(Meeting before, Meeting after, Instant now) {

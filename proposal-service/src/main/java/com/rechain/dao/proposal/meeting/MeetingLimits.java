@@ -32,7 +32,7 @@ public final class MeetingLimits {
     private MeetingLimits() {}
 
     /** Limits on amendments and characters. They rise from the notice to members to officers. */
-    public enum Room {
+    public enum AgendaSizeLimit {
         NOTICE(0, 300_000),
         MEMBERS(100, 600_000),
         OFFICERS(150, 1_000_000);
@@ -40,7 +40,7 @@ public final class MeetingLimits {
         private final int amendments;
         private final int characters;
 
-        Room(int amendments, int characters) {
+        AgendaSizeLimit(int amendments, int characters) {
             this.amendments = amendments;
             this.characters = characters;
         }
@@ -64,14 +64,15 @@ public final class MeetingLimits {
     }
 
     /** Refuses if one more step of this kind would exceed the limit. */
-    public static void requireRoom(Meeting meeting, StepKind kind, int max, String limitName) {
+    public static void requireStepWithinLimit(
+            Meeting meeting, StepKind kind, int max, String limitName) {
         long taken = meeting.steps().stream().filter(step -> step.kind() == kind).count();
         requireAtMost(max, (int) taken + 1, limitName);
     }
 
     public static void requireAtMost(int max, int count, String limitName) {
         if (count > max) {
-            Refusals.refuse(
+            MeetingRefusals.refuse(
                     ProposalProblem.MEETING_FULL
                             .with(
                                     "The meeting would have %d %s, and at most %d are allowed."

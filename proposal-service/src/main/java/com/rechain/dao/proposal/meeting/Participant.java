@@ -56,6 +56,7 @@ public record Participant(UUID id, SpaceRole role, boolean signedIn) {
     }
 
     private static void require(boolean allowed, String who) {
-        Refusals.require(allowed, PlatformProblem.FORBIDDEN, "Only " + who + " may do this.");
+        MeetingRefusals.require(
+                allowed, PlatformProblem.FORBIDDEN, "Only " + who + " may do this.");
     }
 }

@@ -261,7 +261,7 @@ public abstract class PreparedProposal {
         return terms;
     }
 
-    ProposalTimestamps milestones(
+    ProposalTimestamps timestamps(
             @Nullable Instant startedAt,
             @Nullable Cancellation cancellation,
             @Nullable Instant concludedAt) {
@@ -269,7 +269,8 @@ public abstract class PreparedProposal {
                 createdAt, updatedAt, publishedAt, startedAt, cancellation, concludedAt);
     }
 
-    SigningAndExecution enactment(@Nullable Instant executedAt, @Nullable Cancellation veto) {
+    SigningAndExecution signingAndExecution(
+            @Nullable Instant executedAt, @Nullable Cancellation veto) {
         return new SigningAndExecution(terms, actionsHash, signatures, executedAt, veto);
     }
 }

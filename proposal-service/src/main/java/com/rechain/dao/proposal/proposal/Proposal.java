@@ -255,13 +255,13 @@ public class Proposal extends PreparedProposal {
         return ProposalState.at(timeline(), now);
     }
 
-    public ProposalTimestamps milestones() {
-        return milestones(startedAt, cancellation, concludedAt);
+    public ProposalTimestamps timestamps() {
+        return timestamps(startedAt, cancellation, concludedAt);
     }
 
     /** The progress of its signatures and its actions. */
-    public SigningAndExecution enactment() {
-        return enactment(executedAt, veto);
+    public SigningAndExecution signingAndExecution() {
+        return signingAndExecution(executedAt, veto);
     }
 
     public ExecutionLease lease() {

@@ -43,12 +43,12 @@ public final class ProposalRows {
                 wording(row),
                 row.getString("rules_hash"),
                 timeline(row),
-                milestones(row),
+                timestamps(row),
                 new Revisions(
                         row.getInt("revision"),
                         Columns.integerOrNull(row, "published_revision"),
                         row.getLong("version")),
-                enactment(row),
+                signingAndExecution(row),
                 movedEnd(row),
                 new RunoffLinks(
                         Columns.idOrNull(row, "runoff_of"),
@@ -108,7 +108,7 @@ public final class ProposalRows {
                 : new MovedEnd(scheduled, Columns.instant(row, "end_moved_at"));
     }
 
-    private static SigningAndExecution enactment(ResultSet row) throws SQLException {
+    private static SigningAndExecution signingAndExecution(ResultSet row) throws SQLException {
         return new SigningAndExecution(
                 FrozenSettingsConverter.read(row.getString("terms")),
                 row.getString("actions_hash"),
@@ -117,7 +117,7 @@ public final class ProposalRows {
                 cancellation(row, "vetoed_at", "vetoed_by", "veto_reason"));
     }
 
-    private static ProposalTimestamps milestones(ResultSet row) throws SQLException {
+    private static ProposalTimestamps timestamps(ResultSet row) throws SQLException {
         return new ProposalTimestamps(
                 Columns.instant(row, "created_at"),
                 Columns.instant(row, "updated_at"),

@@ -39,7 +39,7 @@ public final class ProposalCacheTags {
     }
 
     /** The tags of a response about the proposal {@code id} in shared caches. */
-    public static List<String> atTheEdge(UUID id, UUID spaceId) {
+    public static List<String> forCdn(UUID id, UUID spaceId) {
         return List.of(Tags.of(PROPOSAL, id), Tags.of(SPACE, spaceId));
     }
 }

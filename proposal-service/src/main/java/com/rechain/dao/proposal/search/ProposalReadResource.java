@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.PageParts;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -151,7 +151,7 @@ public class ProposalReadResource {
         ReadOutcome outcome = proposals.find(id, caller.userId().orElse(null));
         List<String> tags =
                 outcome.forMembers()
-                        .map(proposal -> ProposalCacheTags.atTheEdge(id, proposal.scope()))
+                        .map(proposal -> ProposalCacheTags.forCdn(id, proposal.scope()))
                         .orElse(List.of());
         outcome.forMembers()
                 .ifPresent(proposal ->
@@ -207,7 +207,7 @@ public class ProposalReadResource {
                                     MediaType.APPLICATION_JSON_TYPE)
                             .header(RULES_HASH, rules.hash())
                             .header(HttpHeaders.ETAG, '"' + rules.hash() + '"')
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                             .build();
                 });
     }
@@ -257,7 +257,7 @@ public class ProposalReadResource {
                     Page<VersionView> page =
                             versions.page(row, caller.userId().orElse(null), size, cursor);
                     return Response.ok(page)
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                             .build();
                 });
     }
@@ -265,7 +265,7 @@ public class ProposalReadResource {
     private Response.ResponseBuilder shared(
             UUID id, PreparedResponse response, @Nullable String ifNoneMatch) {
         return responses.shared(
-                response, ifNoneMatch, ProposalCacheTags.atTheEdge(id, response.scope()));
+                response, ifNoneMatch, ProposalCacheTags.forCdn(id, response.scope()));
     }
 
     private Response response(

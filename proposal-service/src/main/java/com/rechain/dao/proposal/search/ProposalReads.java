@@ -51,10 +51,10 @@ public class ProposalReads {
                 responseCaches.create(
                         ResponseCacheFactory.<UUID>named("proposals", "a published proposal")
                                 .keyedBy("its id", UUID::fromString)
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .absentFor(NOT_FOUND_TTL)
-                                .upTo(config.cache().maximumBytes())
+                                .cachingAbsenceFor(NOT_FOUND_TTL)
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(ProposalCacheTags::ofProposal)
                                 .purgingAtTheEdge(
                                         ProposalCacheTags.PROPOSAL, ProposalCacheTags.SPACE)

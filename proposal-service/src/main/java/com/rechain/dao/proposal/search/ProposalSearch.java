@@ -58,9 +58,9 @@ public class ProposalSearch {
                         ResponseCacheFactory.<ListKey>named(
                                         "proposal-lists", "a first page of a list")
                                 .keyedBy("space, state and order", ListKey::parse)
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .upTo(config.cache().maximumBytes())
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(key -> List.of(ProposalCacheTags.lists(key)))
                                 .purgingAtTheEdge(ProposalCacheTags.LISTS, ProposalCacheTags.SPACE)
                                 .loadedBy(this::load)
@@ -110,7 +110,7 @@ public class ProposalSearch {
 
     private Versioned<PreparedResponse> read(ProposalFilter filter, long requiredMicros) {
         Instant now = clock.instant();
-        Versioned<Found> found =
+        Versioned<PageRead> found =
                 reads.read(requiredMicros, connection -> find(connection, filter, now));
         if (found.value().outdated()) {
             found = reads.read(ReplicaReads.NEWEST, connection -> find(connection, filter, now));
@@ -128,9 +128,9 @@ public class ProposalSearch {
      * @param validUntil when the state of a proposal may change without an event
      * @param outdated whether this database lags behind the one that served the first page
      */
-    private record Found(Page<ProposalSummary> page, Instant validUntil, boolean outdated) {}
+    private record PageRead(Page<ProposalSummary> page, Instant validUntil, boolean outdated) {}
 
-    private static Found find(Connection connection, ProposalFilter filter, Instant now)
+    private static PageRead find(Connection connection, ProposalFilter filter, Instant now)
             throws SQLException {
         List<ListRow> rows = ProposalListQuery.read(connection, filter, now);
         Page<ProposalSummary> page =
@@ -144,7 +144,7 @@ public class ProposalSearch {
                 filter.state() == null && filter.stage() == null && !omitsCurrent
                         ? PreparedResponse.FOREVER
                         : NextStateChange.after(connection, now);
-        return new Found(
+        return new PageRead(
                 page,
                 page.items().stream()
                         .flatMap(item -> ProposalState.nextChange(item.timeline(), now).stream())

@@ -63,8 +63,8 @@ public class PublicTextReads {
         return responseCaches.create(
                 ResponseCacheFactory.<UUID>named(name, meaning)
                         .keyedBy("a published proposal's id", UUID::fromString)
-                        .living(config.cache().ttl())
-                        .upTo(config.cache().maximumBytes() / 2)
+                        .expiringAfter(config.cache().ttl())
+                        .limitedToBytes(config.cache().maximumBytes() / 2)
                         .taggedBy(ProposalCacheTags::ofProposal)
                         .purgingAtTheEdge(ProposalCacheTags.PROPOSAL, ProposalCacheTags.SPACE)
                         .loadedBy((id, requiredMicros) -> load(id, requiredMicros, text))

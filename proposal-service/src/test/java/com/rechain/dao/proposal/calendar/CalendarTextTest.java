@@ -76,12 +76,12 @@ class CalendarTextTest {
         assertThat(calendar.replace("\r\n ", "")).contains("\r\nSUMMARY:" + title + "\r\n");
     }
 
-    private static String calendar(CalendarVote vote) {
+    private static String calendar(CalendarEvent vote) {
         return CalendarText.of("Harbour", List.of(vote), List.of(), "https://dao.example");
     }
 
-    private static CalendarVote vote(String title, boolean canceled) {
-        return new CalendarVote(
+    private static CalendarEvent vote(String title, boolean canceled) {
+        return new CalendarEvent(
                 ID,
                 title,
                 Instant.parse("2026-05-01T10:00:00Z"),

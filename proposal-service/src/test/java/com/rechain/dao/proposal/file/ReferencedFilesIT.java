@@ -15,7 +15,7 @@ import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.proposal.meeting.Club;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.SampleKeys;
+import com.rechain.dao.test.fake.SampleFileKeys;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.response.ValidatableResponse;
 import java.util.Collections;
@@ -35,8 +35,8 @@ class ReferencedFilesIT {
     FakeUserService users;
     BackingServices backing;
 
-    private final FileKey picture = SampleKeys.picture();
-    private final FileKey document = SampleKeys.document();
+    private final FileKey picture = SampleFileKeys.picture();
+    private final FileKey document = SampleFileKeys.document();
     private UUID author;
     private UUID proposal;
 
@@ -90,7 +90,7 @@ class ReferencedFilesIT {
     @Test
     void aCommentKeepsTheFilesOfItsEarlierTextsUntilItIsErased() {
         publish(author, proposal);
-        FileKey first = SampleKeys.picture();
+        FileKey first = SampleFileKeys.picture();
         String comment = says(shown(first)).statusCode(201).extract().path("id");
         as(author)
                 .header("If-Match", "*")
@@ -108,7 +108,7 @@ class ReferencedFilesIT {
     @Test
     void aTextIsStoredWithItsLastKeyOrRefused() {
         publish(author, proposal);
-        FileKey last = SampleKeys.picture();
+        FileKey last = SampleFileKeys.picture();
         String longest = "x".repeat(LONGEST_COMMENT - shown(last).length());
 
         says("x" + longest + shown(last)).statusCode(400);

@@ -83,7 +83,7 @@ public final class Club {
     }
 
     ValidatableResponse create() {
-        return as(admin).body(plan).post(MeetingCalls.PATH).then();
+        return as(admin).body(plan).post(MeetingRouteSteps.PATH).then();
     }
 
     public Club drafted() {
@@ -116,7 +116,7 @@ public final class Club {
     }
 
     public String path() {
-        return MeetingCalls.PATH + "/" + id;
+        return MeetingRouteSteps.PATH + "/" + id;
     }
 
     ValidatableResponse send(UUID by, String method, String route, Map<String, ?> body) {

@@ -14,7 +14,7 @@ import com.rechain.dao.platform.domain.proposalservice.MeetingsApi.Opening;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.meeting.amendment.AmendmentRequest;
 import com.rechain.dao.proposal.meeting.amendment.Amendments;
-import com.rechain.dao.proposal.meeting.vote.VoteOrder;
+import com.rechain.dao.proposal.meeting.vote.AgendaVoting;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.lifecycle.meeting.MeetingVoteEnded;
 import com.rechain.dao.tally.rules.Rules;
@@ -74,10 +74,10 @@ class MeetingLimitsTest {
 
     @Test
     void theOrderOfTheVerifiersRefusesAnAmendmentAfterTheVote() {
-        new StepOrder(change.meeting()).requireMayAmend(FEE);
+        new MeetingStepCheck(change.meeting()).requireMayAmend(FEE);
         vote(VoteKind.FIRST);
 
-        assertThatThrownBy(() -> new StepOrder(change.meeting()).requireMayAmend(FEE))
+        assertThatThrownBy(() -> new MeetingStepCheck(change.meeting()).requireMayAmend(FEE))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
                         refusal -> assertThat(refusal.problem().code()).isEqualTo("item-voted"));
@@ -85,7 +85,7 @@ class MeetingLimitsTest {
 
     /** Holds a vote whose result calls for a second round. */
     private void vote(VoteKind kind) {
-        VoteOrder order = new VoteOrder(change);
+        AgendaVoting order = new AgendaVoting(change);
         Opening opening =
                 new Opening(
                         CHAIR,

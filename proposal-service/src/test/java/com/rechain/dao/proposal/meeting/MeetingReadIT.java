@@ -42,7 +42,7 @@ class MeetingReadIT {
 
     @Test
     void onlyAdminsSeeADraft() {
-        String list = MeetingCalls.PATH + "?spaceId=" + club.drafted().space.id();
+        String list = MeetingRouteSteps.PATH + "?spaceId=" + club.drafted().space.id();
 
         get(as(club.admin), club.path()).statusCode(200);
         get(as(club.admin), list).body("items.state", contains("DRAFT"));
@@ -75,7 +75,7 @@ class MeetingReadIT {
     void listsHaveTheNewestFirst() {
         String first = club.noticed().id().toString();
         String second = club.noticed().id().toString();
-        String list = MeetingCalls.PATH + "?limit=1&spaceId=" + club.drafted().space.id();
+        String list = MeetingRouteSteps.PATH + "?limit=1&spaceId=" + club.drafted().space.id();
 
         String cursor =
                 get(given(), list).body("items.id", contains(second)).extract().path("nextCursor");
@@ -83,10 +83,10 @@ class MeetingReadIT {
         get(given(), list + "&cursor=" + cursor)
                 .body("items.id", contains(first))
                 .body("nextCursor", nullValue());
-        get(as(club.member), MeetingCalls.PATH + "?mine=true")
+        get(as(club.member), MeetingRouteSteps.PATH + "?mine=true")
                 .body("items.id", contains(second, first));
-        get(given(), MeetingCalls.PATH + "?mine=true").statusCode(401);
-        get(given(), MeetingCalls.PATH).statusCode(400);
+        get(given(), MeetingRouteSteps.PATH + "?mine=true").statusCode(401);
+        get(given(), MeetingRouteSteps.PATH).statusCode(400);
     }
 
     @Test

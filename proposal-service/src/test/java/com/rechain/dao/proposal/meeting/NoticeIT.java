@@ -178,7 +178,7 @@ class NoticeIT {
             as(club.admin)
                     .header("Idempotency-Key", "key-" + i % 20)
                     .body(club.plan())
-                    .post(MeetingCalls.PATH)
+                    .post(MeetingRouteSteps.PATH)
                     .then()
                     .statusCode(201);
         }

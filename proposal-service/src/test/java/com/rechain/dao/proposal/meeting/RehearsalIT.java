@@ -59,12 +59,12 @@ class RehearsalIT {
 
     @Test
     void onlyMembersFindItAndItsVotesAreInNoList() {
-        String meetings = MeetingCalls.PATH + "?spaceId=" + club.space.id();
+        String meetings = MeetingRouteSteps.PATH + "?spaceId=" + club.space.id();
 
         get(as(club.member), meetings).body("items.rehearsal", contains(true, false));
         get(given(), meetings).body("items.id", contains(real.toString()));
         get(given(), club.path()).statusCode(404);
-        get(as(club.member), MeetingCalls.PATH + "?mine=true")
+        get(as(club.member), MeetingRouteSteps.PATH + "?mine=true")
                 .body("items.id", contains(real.toString()));
         get(as(club.member), PROPOSALS + "?spaceId=" + club.space.id()).body("items", empty());
         assertThat(

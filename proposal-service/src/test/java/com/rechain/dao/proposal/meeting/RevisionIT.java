@@ -144,7 +144,7 @@ class RevisionIT {
                         .path("id");
 
         as(club.admin)
-                .post(MeetingCalls.PATH + "/" + copy + "/notice")
+                .post(MeetingRouteSteps.PATH + "/" + copy + "/notice")
                 .then()
                 .statusCode(200)
                 .body(

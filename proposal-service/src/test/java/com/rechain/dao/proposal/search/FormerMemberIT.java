@@ -10,7 +10,7 @@ import static com.rechain.dao.proposal.Fixture.inDays;
 import static com.rechain.dao.proposal.Fixture.now;
 
 import com.rechain.dao.proposal.meeting.Club;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
 import com.rechain.dao.test.contract.PrivateSpaceRule;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Former members of a private space see none of its proposals. */
 @QuarkusTest
 class FormerMemberIT {
-    private static final String MEETINGS = MeetingCalls.PATH;
+    private static final String MEETINGS = MeetingRouteSteps.PATH;
     private static final String MEETING = MEETINGS + "/{id}";
     private static final String AMENDMENT = MEETING + "/amendments/{amendmentId}";
     private static final String REASON = "{\"reason\":\"It is not needed any more.\"}";

@@ -90,7 +90,7 @@ class ProposalAccessIT {
                 .then()
                 .statusCode(404);
 
-        users.goAway();
+        users.startOutage();
         try {
             as(member)
                     .get(PROPOSAL, id)
@@ -98,7 +98,7 @@ class ProposalAccessIT {
                     .statusCode(503)
                     .body("code", equalTo("membership-unknown"));
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

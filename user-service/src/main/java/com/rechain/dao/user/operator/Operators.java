@@ -33,11 +33,11 @@ public class Operators implements AccountClosingStep {
     static final int MAX_OPERATORS = 100;
 
     private final OperatorRows rows;
-    private final OperatorNames names;
+    private final ConfiguredOperators names;
     private final AuditLog log;
     private final Clock clock;
 
-    Operators(OperatorRows rows, OperatorNames names, AuditLog log, Clock clock) {
+    Operators(OperatorRows rows, ConfiguredOperators names, AuditLog log, Clock clock) {
         this.rows = rows;
         this.names = names;
         this.log = log;

@@ -6,7 +6,7 @@ import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.system.VotingSystem;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -78,7 +78,7 @@ public final class BoxCreation {
                                         box.startsAt(),
                                         box.startsAt(),
                                         published.weightDecimals(),
-                                        box.kind().freezeLane() == FreezeLane.HOLDERS)
+                                        box.kind().freezeLane() == FreezeQueue.HOLDERS)
                                 .update(connection)
                         == 1;
         String title = published.title();

@@ -35,7 +35,7 @@ public final class BoxRows {
     private static final String STATUS =
             "SELECT proposal_id, state, outcome, starts_at, ends_at, delegated FROM box FORCE INDEX"
                     + " (PRIMARY) WHERE proposal_id ";
-    private static final String MOVE =
+    private static final String CHANGE_STATE =
             "UPDATE box SET state = ? WHERE proposal_id = ? AND state = ?";
     private static final String BEGIN =
             "UPDATE box SET state = 'OPEN', voters_listed = ? WHERE proposal_id = ? AND state = 'WAITING'";
@@ -155,9 +155,10 @@ public final class BoxRows {
      * Changes the state from {@code from} to {@code to}; returns false if the box is in another
      * state.
      */
-    public static boolean move(Connection connection, UUID proposalId, BoxState from, BoxState to)
+    public static boolean changeState(
+            Connection connection, UUID proposalId, BoxState from, BoxState to)
             throws SQLException {
-        return Sql.of(MOVE).with(to, proposalId, from).update(connection) == 1;
+        return Sql.of(CHANGE_STATE).with(to, proposalId, from).update(connection) == 1;
     }
 
     /**
@@ -165,7 +166,7 @@ public final class BoxRows {
      *
      * @param votersListed whether its voters are in voter_space already
      */
-    public static boolean begin(Connection connection, UUID proposalId, boolean votersListed)
+    public static boolean markOpen(Connection connection, UUID proposalId, boolean votersListed)
             throws SQLException {
         return Sql.of(BEGIN).with(votersListed, proposalId).update(connection) == 1;
     }
@@ -201,13 +202,13 @@ public final class BoxRows {
     }
 
     /** Boxes in {@code state} whose window ended at or before {@code endedBy}, oldest first. */
-    public static List<UUID> ended(
+    public static List<UUID> findEnded(
             Connection connection, BoxState state, Instant endedBy, int limit) throws SQLException {
         return Sql.of(ENDED).with(state, endedBy, limit).ids(connection);
     }
 
     /** Boxes that accept ballots, sorted by their end. */
-    public static List<UUID> open(Connection connection, int limit) throws SQLException {
+    public static List<UUID> findOpen(Connection connection, int limit) throws SQLException {
         return Sql.of(OPEN).with(limit).ids(connection);
     }
 

@@ -37,7 +37,7 @@ public class VoteChanges {
     private final Cache<String, Long> changes =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
-                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT.plusMinutes(1))
+                    .expireAfterWrite(AnnouncementLease.MAX_CACHE_AGE.plusMinutes(1))
                     .build();
 
     private final CacheRegistry caches;

@@ -136,7 +136,7 @@ public record BallotRequest(
     }
 
     /** The fault if a plain ballot is sent to a secret vote, or the other way round. */
-    Optional<Fault> unfitFor(Rules rules) {
+    Optional<Fault> checkSecrecy(Rules rules) {
 
         if (!rules.isSecret()) {
             return encrypted == null

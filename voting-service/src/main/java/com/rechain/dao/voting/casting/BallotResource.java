@@ -63,7 +63,7 @@ public class BallotResource {
         return boxes.ifVisible(
                 proposalId,
                 box ->
-                        reads.mine(box, voterId)
+                        reads.findOwn(box, voterId)
                                 .map(UncachedResponses::ok)
                                 .orElseGet(responses::noBallot));
     }

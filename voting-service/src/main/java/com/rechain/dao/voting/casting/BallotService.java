@@ -5,7 +5,7 @@ import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
+import com.rechain.dao.platform.storage.replica.freshness.CallerWriteTimes;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Choice;
@@ -28,7 +28,7 @@ import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeOutcome;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.Voter;
-import com.rechain.dao.voting.box.kind.PerKind;
+import com.rechain.dao.voting.box.kind.StepByVoteKind;
 import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
 import com.rechain.dao.voting.casting.SubmitOutcome.Invalid;
 import com.rechain.dao.voting.casting.stored.BallotReads;
@@ -58,7 +58,7 @@ public class BallotService {
 
     private final InviteeBallotWriter writer;
     private final SecretBallotCheck secretBallotCheck;
-    private final PerKind<BallotAuthorization> authorizations;
+    private final StepByVoteKind<BallotAuthorization> authorizations;
     private final TallyAnnouncer announcer;
     private final VoteChanges changes;
     private final BallotReads ballots;
@@ -66,7 +66,7 @@ public class BallotService {
     private final InviteeService invitees;
     private final Primary primary;
     private final Clock clock;
-    private final OwnWrites writes;
+    private final CallerWriteTimes writes;
     private final Outbox outbox;
 
     BallotService(
@@ -80,13 +80,13 @@ public class BallotService {
             InviteeService invitees,
             Primary primary,
             Clock clock,
-            OwnWrites writes,
+            CallerWriteTimes writes,
             Outbox outbox) {
         this.outbox = outbox;
         this.writes = writes;
         this.writer = writer;
         this.secretBallotCheck = secretBallotCheck;
-        this.authorizations = new PerKind<>(authorizations, this::submitOrdinary);
+        this.authorizations = new StepByVoteKind<>(authorizations, this::submitOrdinary);
         this.announcer = announcer;
         this.changes = changes;
         this.ballots = ballots;
@@ -134,14 +134,15 @@ public class BallotService {
     public Parsed<SubmittedBallot> read(
             Box box, UUID voterId, BallotRequest request, @Nullable String key) {
         Optional<Fault> unfit =
-                request.checkVoterFields(box).or(() -> request.unfitFor(box.rules()));
+                request.checkVoterFields(box).or(() -> request.checkSecrecy(box.rules()));
         if (unfit.isPresent()) {
             return new Parsed.Refused<>(List.of(unfit.get()));
         }
         String encrypted = request.encrypted();
         if (encrypted != null) {
             KeyedRequest keyed =
-                    keyed(box, voterId, EncryptedChoice.of(encrypted).canonical(), null, key);
+                    keyedRequest(
+                            box, voterId, EncryptedChoice.of(encrypted).canonical(), null, key);
             return new Parsed.Accepted<>(
                     SubmittedBallot.secret(
                             box, voterId, encrypted, clock.instant(), keyed, traceparent()));
@@ -234,7 +235,7 @@ public class BallotService {
                 primary.call(connection ->
                         BoxRows.status(connection, cast.box().proposalId()).orElseThrow());
         CurrentBallot current =
-                ballots.mine(cast.box(), cast.voterId()).map(MyBallot::current).orElse(null);
+                ballots.findOwn(cast.box(), cast.voterId()).map(MyBallot::current).orElse(null);
         return BallotRules.decide(
                 cast,
                 row,
@@ -259,7 +260,7 @@ public class BallotService {
                 choice,
                 reason,
                 clock.instant(),
-                keyed(box, voterId, choice.canonical(), reason, key),
+                keyedRequest(box, voterId, choice.canonical(), reason, key),
                 traceparent());
     }
 
@@ -285,7 +286,7 @@ public class BallotService {
         return CurrentTrace.find().map(TraceContext::traceparent).orElse(null);
     }
 
-    private static @Nullable KeyedRequest keyed(
+    private static @Nullable KeyedRequest keyedRequest(
             Box box, UUID voterId, String choice, @Nullable String reason, @Nullable String key) {
         if (key == null) {
             return null;

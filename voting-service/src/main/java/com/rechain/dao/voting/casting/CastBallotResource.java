@@ -162,7 +162,7 @@ public class CastBallotResource {
     }
 
     private CompletionStage<Optional<Box>> box(UUID proposalId, @Nullable UUID userId) {
-        Optional<Box> known = boxes.known(proposalId, userId);
+        Optional<Box> known = boxes.findInMemory(proposalId, userId);
         return known.isPresent()
                 ? CompletableFuture.completedStage(known)
                 : CompletableFuture.supplyAsync(

@@ -113,7 +113,7 @@ public class LogReads {
 
     private static List<byte[]> parts(Connection connection, Tile tile) throws SQLException {
         if (tile.level() > 0) {
-            return LogNodeRows.of(connection, tile);
+            return LogNodeRows.hashesOf(connection, tile);
         }
         return LogEntryRows.range(connection, tile.first(), tile.first() + tile.width()).stream()
                 .map(entry -> tile.level() == Tile.ENTRIES ? entry.bytes() : entry.leafHash())

@@ -6,7 +6,7 @@
  *       com.rechain.dao.voting.log.store.LogQueueRows}.
  *   <li>{@link com.rechain.dao.voting.log.sequencer.Sequencer} gives each hash a position, and
  *       signs a checkpoint.
- *   <li>{@link com.rechain.dao.voting.log.witness.Witnessing} has checkpoints cosigned.
+ *   <li>{@link com.rechain.dao.voting.log.witness.CosignatureCollector} has checkpoints cosigned.
  *   <li>{@link com.rechain.dao.voting.log.LogResource} publishes checkpoints, tiles and proofs.
  * </ol>
  *

@@ -40,7 +40,7 @@ class BallotRequestTest {
 
         BallotCheck check = VotingSystem.of(rules.system()).check(request.choice(), 3, rules);
 
-        assertThat(request.unfitFor(rules)).isEmpty();
+        assertThat(request.checkSecrecy(rules)).isEmpty();
         assertThat(check)
                 .isInstanceOfSatisfying(
                         BallotCheck.Invalid.class,

@@ -8,7 +8,7 @@ import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import io.restassured.response.Response;
 import jakarta.inject.Singleton;
@@ -74,7 +74,7 @@ public class Votes {
 
     public void awaitElectorate(UUID proposalId) {
         await(() -> {
-            EnumSet.allOf(FreezeLane.class).forEach(freezer::freezeSome);
+            EnumSet.allOf(FreezeQueue.class).forEach(freezer::freezeSome);
             return electorates.find(proposalId).filter(Electorate::isReady).isPresent();
         });
     }

@@ -1,10 +1,10 @@
 package com.rechain.dao.devstack.chain.contract;
 
-import static com.rechain.dao.devstack.chain.Encoding.arguments;
-import static com.rechain.dao.devstack.chain.Encoding.bytes;
-import static com.rechain.dao.devstack.chain.Encoding.call;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.arguments;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.bytes;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.call;
 
-import com.rechain.dao.devstack.chain.Encoding;
+import com.rechain.dao.devstack.chain.EthereumEncoding;
 import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.Wallet;
@@ -24,9 +24,9 @@ public final class ContractWallet implements Wallet {
     private ContractWallet(LocalChain chain, Signer owner) {
         this.chain = chain;
         this.owner = owner;
-        this.factory = Bytecode.deploy(chain, "WalletFactory");
+        this.factory = ContractDeployer.deploy(chain, "WalletFactory");
         this.creation = call("create(address)", owner.address());
-        this.address = Encoding.address(chain.call(factory, creation));
+        this.address = EthereumEncoding.address(chain.call(factory, creation));
     }
 
     public static ContractWallet deploy(LocalChain chain, Signer owner) {
@@ -42,7 +42,7 @@ public final class ContractWallet implements Wallet {
 
     /** Deploys the wallet through its factory. */
     public void create() {
-        chain.send(Bytecode.DEPLOYER, factory, creation);
+        chain.send(ContractDeployer.DEPLOYER, factory, creation);
         deployed = true;
     }
 

@@ -1,8 +1,8 @@
 package com.rechain.dao.devstack.chain.contract;
 
-import static com.rechain.dao.devstack.chain.Encoding.call;
-import static com.rechain.dao.devstack.chain.Encoding.number;
-import static com.rechain.dao.devstack.chain.Encoding.utf8;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.call;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.number;
+import static com.rechain.dao.devstack.chain.EthereumEncoding.utf8;
 
 import com.rechain.dao.devstack.chain.LocalChain;
 import java.math.BigInteger;
@@ -24,12 +24,13 @@ public record DemoToken(LocalChain chain, String address) {
 
     public static DemoToken deploy(LocalChain chain, String name, String symbol, int decimals) {
         return new DemoToken(
-                chain, Bytecode.deploy(chain, "DemoToken", utf8(name), utf8(symbol), decimals));
+                chain,
+                ContractDeployer.deploy(chain, "DemoToken", utf8(name), utf8(symbol), decimals));
     }
 
     /** A token without {@code delegates}. */
     public static DemoToken deployPlain(LocalChain chain) {
-        return new DemoToken(chain, Bytecode.deploy(chain, "PlainToken"));
+        return new DemoToken(chain, ContractDeployer.deploy(chain, "PlainToken"));
     }
 
     /** Converts whole tokens to the smallest unit, assuming 18 decimals. */
@@ -49,7 +50,9 @@ public record DemoToken(LocalChain chain, String address) {
     /** Raises a balance and the supply without a log. Only a plain token can do that. */
     public void mintSilently(String holder, BigInteger amount) {
         chain.send(
-                Bytecode.DEPLOYER, address, call("mintSilently(address,uint256)", holder, amount));
+                ContractDeployer.DEPLOYER,
+                address,
+                call("mintSilently(address,uint256)", holder, amount));
     }
 
     public void transfer(String from, String to, BigInteger amount) {
@@ -77,7 +80,7 @@ public record DemoToken(LocalChain chain, String address) {
         for (List<String> holders :
                 byHolder.keySet().stream().gather(Gatherers.windowFixed(size)).toList()) {
             List<?> values = holders.stream().map(byHolder::get).toList();
-            chain.send(Bytecode.DEPLOYER, address, call(function, holders, values));
+            chain.send(ContractDeployer.DEPLOYER, address, call(function, holders, values));
         }
     }
 }

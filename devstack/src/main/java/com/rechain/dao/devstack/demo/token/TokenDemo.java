@@ -19,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Creates a community of {@link DemoHolders} on a running platform. Keeps what already exists. */
+/**
+ * Creates a community of {@link DemoTokenHolders} on a running platform. Keeps what already exists.
+ */
 public final class TokenDemo {
 
     private static final String PROPOSALS = "/api/v1/proposals";
@@ -50,7 +52,7 @@ public final class TokenDemo {
      * @return a task that adds its delegates, votes and signed ballots
      */
     public Runnable begin() {
-        ApiClient founder = signIn(DemoHolders.FOUNDER, "Tidewatch stewards");
+        ApiClient founder = signIn(DemoTokenHolders.FOUNDER, "Tidewatch stewards");
         founder.put(tokenPath, Map.of()).orFail();
         Map<String, Object> founding = new HashMap<>(script.founding());
         founding.put(
@@ -61,7 +63,7 @@ public final class TokenDemo {
                         "contract",
                         contract,
                         "excluded",
-                        List.of(DemoHolders.TREASURY),
+                        List.of(DemoTokenHolders.TREASURY),
                         "delegation",
                         "TOKEN"));
         Reply founded = founder.post("/api/v1/spaces", founding);

@@ -4,7 +4,7 @@ import static com.rechain.dao.devstack.chain.contract.DemoToken.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.devstack.chain.Anvil;
-import com.rechain.dao.devstack.chain.Encoding;
+import com.rechain.dao.devstack.chain.EthereumEncoding;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
 import java.math.BigInteger;
@@ -17,12 +17,13 @@ class DemoHoldersIT {
     @Test
     void everyVoterHoldsTheTokenAndASecondStartMintsNothing(@TempDir Path state) {
         try (Anvil anvil = Anvil.start(state)) {
-            DemoHolders.create(anvil.chain());
-            DemoHolders.create(anvil.chain());
+            DemoTokenHolders.create(anvil.chain());
+            DemoTokenHolders.create(anvil.chain());
 
-            DemoToken token = new DemoToken(anvil.chain(), DemoHolders.TOKEN);
+            DemoToken token = new DemoToken(anvil.chain(), DemoTokenHolders.TOKEN);
             assertThat(token.totalSupply()).isEqualTo(whole(1_000_000));
-            assertThat(token.balanceOf(DemoHolders.NEWCOMER.address())).isEqualTo(whole(12_500));
+            assertThat(token.balanceOf(DemoTokenHolders.VISITOR.address()))
+                    .isEqualTo(whole(12_500));
             assertThat(TokenScript.shipped().votes())
                     .flatMap(TokenScript.Vote::ballots)
                     .map(ballot -> token.balanceOf(Signer.of(ballot.by()).address()))
@@ -33,9 +34,10 @@ class DemoHoldersIT {
                     anvil.chain()
                             .call(
                                     token.address(),
-                                    Encoding.call(
+                                    EthereumEncoding.call(
                                             "delegates(address)", Signer.of("holder 6").address()));
-            assertThat(Encoding.address(delegate)).isEqualTo(Signer.of("Ines Carvalho").address());
+            assertThat(EthereumEncoding.address(delegate))
+                    .isEqualTo(Signer.of("Ines Carvalho").address());
         }
     }
 }

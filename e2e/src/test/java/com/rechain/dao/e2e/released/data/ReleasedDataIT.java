@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.e2e.support.Waiting;
-import com.rechain.dao.perf.check.Checks;
+import com.rechain.dao.perf.check.DataChecks;
 import com.rechain.dao.services.Schema;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -79,7 +79,7 @@ class ReleasedDataIT implements KeptSpaces, KeptProposals, KeptVotes {
     private static List<String> broken() {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8)) {
-            new Checks(platform.stores(), out).run();
+            new DataChecks(platform.stores(), out).run();
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

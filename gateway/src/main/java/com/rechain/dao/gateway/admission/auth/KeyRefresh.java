@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway.admission.auth;
 
-import com.rechain.dao.gateway.proxy.upstream.Instance;
+import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.request.route.Service;
 import io.netty.channel.ConnectTimeoutException;
@@ -37,7 +37,7 @@ public final class KeyRefresh {
     private final HttpClient http;
     private final AtomicInteger roundRobinIndex = new AtomicInteger();
     private final AtomicLong lastUnknownKeyRefresh;
-    private final Set<Instance> failedInstances = ConcurrentHashMap.newKeySet();
+    private final Set<UpstreamInstance> failedInstances = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
     private volatile boolean failing;
 
@@ -89,7 +89,7 @@ public final class KeyRefresh {
     }
 
     private Future<Void> refresh() {
-        Instance instance =
+        UpstreamInstance instance =
                 upstreams
                         .of(Service.USER)
                         .roundRobin(roundRobinIndex.getAndIncrement())
@@ -117,7 +117,7 @@ public final class KeyRefresh {
      * Stops waiting for the first keys once every user-service instance has failed with an error.
      * Timeouts do not count, because a slow instance may still answer.
      */
-    private void recordFailedInstance(Instance instance, Throwable failure) {
+    private void recordFailedInstance(UpstreamInstance instance, Throwable failure) {
         boolean slow =
                 failure instanceof TimeoutException || failure instanceof ConnectTimeoutException;
         if (keys.awaited() && !slow) {
@@ -143,7 +143,7 @@ public final class KeyRefresh {
         }
     }
 
-    private void warn(Instance instance, Throwable failure) {
+    private void warn(UpstreamInstance instance, Throwable failure) {
         // Log only the first of several failures in a row, because retries are frequent.
         if (!failing && !stopped) {
             LOG.warnf(

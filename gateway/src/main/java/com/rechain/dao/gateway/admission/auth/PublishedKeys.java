@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class PublishedKeys implements VerificationKeys {
     private volatile Map<String, PublicKey> keys = Map.of();
     private volatile boolean givenUp;
-    private volatile Runnable unknownKey = () -> {};
+    private volatile Runnable unknownKeyAction = () -> {};
 
     @Override
     public boolean loaded() {
@@ -34,7 +34,7 @@ public final class PublishedKeys implements VerificationKeys {
     public @Nullable PublicKey find(String keyId) {
         PublicKey key = keys.get(keyId);
         if (key == null) {
-            unknownKey.run();
+            unknownKeyAction.run();
         }
         return key;
     }
@@ -44,7 +44,7 @@ public final class PublishedKeys implements VerificationKeys {
      * token.
      */
     void onUnknownKey(Runnable action) {
-        unknownKey = action;
+        unknownKeyAction = action;
     }
 
     /**

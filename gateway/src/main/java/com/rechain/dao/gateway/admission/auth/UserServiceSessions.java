@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway.admission.auth;
 
-import com.rechain.dao.gateway.proxy.upstream.Instance;
+import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.request.route.Service;
 import com.rechain.dao.platform.security.session.EndedSessionsClient;
@@ -48,7 +48,8 @@ public final class UserServiceSessions implements EndedSessionsSource {
     }
 
     private URI nextInstanceUrl() {
-        Instance instance = upstreams.of(Service.USER).roundRobin(roundRobinIndex++).orElseThrow();
+        UpstreamInstance instance =
+                upstreams.of(Service.USER).roundRobin(roundRobinIndex++).orElseThrow();
         String host = instance.address().host();
         return URI.create(
                 "http://%s:%d"

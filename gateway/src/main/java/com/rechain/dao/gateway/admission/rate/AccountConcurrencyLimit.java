@@ -24,11 +24,11 @@ final class AccountConcurrencyLimit {
 
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
-    private final Map<UUID, Line> lines = new ConcurrentHashMap<>();
+    private final Map<UUID, AccountQueue> queuesByAccount = new ConcurrentHashMap<>();
     private final long factor;
 
     /** One account's running and queued requests. Changed only inside {@code compute}. */
-    private static final class Line {
+    private static final class AccountQueue {
         private final Queue<Runnable> waiting = new ArrayDeque<>(0);
         private volatile int running;
         private volatile boolean flooding;
@@ -47,7 +47,7 @@ final class AccountConcurrencyLimit {
     }
 
     boolean isFull(UUID account) {
-        Line line = lines.get(account);
+        AccountQueue line = queuesByAccount.get(account);
         return line != null && line.length >= maxWaiting();
     }
 
@@ -57,10 +57,10 @@ final class AccountConcurrencyLimit {
      */
     boolean enter(UUID account, Runnable onAdmitted) {
         boolean[] admitted = {false};
-        lines.compute(
+        queuesByAccount.compute(
                 account,
                 (_, known) -> {
-                    Line line = known == null ? new Line() : known;
+                    AccountQueue line = known == null ? new AccountQueue() : known;
                     admitted[0] = line.waiting.isEmpty() && line.running < MAX_RUNNING * factor;
                     if (admitted[0]) {
                         line.running = line.running + 1;
@@ -77,7 +77,7 @@ final class AccountConcurrencyLimit {
     /** Removes a request from the queue. Returns false if it is no longer queued. */
     boolean withdraw(UUID account, Runnable onAdmitted) {
         boolean[] waited = {false};
-        lines.computeIfPresent(
+        queuesByAccount.computeIfPresent(
                 account,
                 (_, line) -> {
                     waited[0] = line.waiting.remove(onAdmitted);
@@ -90,17 +90,17 @@ final class AccountConcurrencyLimit {
 
     /** The number of running requests of all accounts. */
     int running() {
-        return lines.values().stream().mapToInt(line -> line.running).sum();
+        return queuesByAccount.values().stream().mapToInt(line -> line.running).sum();
     }
 
     /** The number of queued requests of all accounts. */
     int waiting() {
-        return lines.values().stream().mapToInt(line -> line.length).sum();
+        return queuesByAccount.values().stream().mapToInt(line -> line.length).sum();
     }
 
     /** The pause before {@link #leave}, in nanoseconds; 0 unless the account is flooding. */
     long pauseNanos(UUID account, long elapsedNanos) {
-        Line line = lines.get(account);
+        AccountQueue line = queuesByAccount.get(account);
         return line != null && line.flooding
                 ? Math.min(PAUSE_FACTOR * elapsedNanos, MAX_PAUSE_NANOS)
                 : 0;
@@ -109,7 +109,7 @@ final class AccountConcurrencyLimit {
     /** Releases a request's slot, and admits the next queued request if the limit allows. */
     void leave(UUID account) {
         List<Runnable> next = new ArrayList<>(0);
-        lines.computeIfPresent(
+        queuesByAccount.computeIfPresent(
                 account,
                 (_, line) -> {
                     if (line.waiting.isEmpty() || (line.flooding && line.running > 1)) {

@@ -1,14 +1,14 @@
 package com.rechain.dao.gateway.admission.rate;
 
 import com.rechain.dao.gateway.GatewayProblem;
-import com.rechain.dao.gateway.admission.rate.Buckets.Key;
-import com.rechain.dao.gateway.admission.rate.Buckets.Refusal;
+import com.rechain.dao.gateway.admission.rate.RateLimitBuckets.Key;
+import com.rechain.dao.gateway.admission.rate.RateLimitBuckets.Refusal;
 import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
 import com.rechain.dao.gateway.request.http.RequestHeaders;
 import com.rechain.dao.gateway.request.route.Route;
 import com.rechain.dao.gateway.request.route.Traffic;
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import com.rechain.dao.platform.security.VerifiedToken;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -26,19 +26,19 @@ public final class RateLimiter {
     private static final Logger LOG = Logger.getLogger(RateLimiter.class);
     private static final String CONCURRENCY_METRIC = "dao.gateway.turns";
 
-    private final Buckets buckets;
+    private final RateLimitBuckets buckets;
     private final AccountConcurrencyLimit concurrencyLimit;
     private final long longestWaitMillis;
     private final RequestHeaders headers;
     private final MeterRegistry registry;
-    private final StoredBallots ballots = new StoredBallots();
-    private final RefusedSignatures signatures;
+    private final FirstBallotTracker ballots = new FirstBallotTracker();
+    private final RefusedSignatureLimit signatures;
 
     /**
      * @param headers determines the caller's IP address
      */
     public RateLimiter(
-            Buckets buckets,
+            RateLimitBuckets buckets,
             RateLimitsConfig config,
             RequestHeaders headers,
             MeterRegistry registry) {
@@ -47,7 +47,7 @@ public final class RateLimiter {
         this.longestWaitMillis = config.longestWait().toMillis();
         this.headers = headers;
         this.registry = registry;
-        this.signatures = new RefusedSignatures(buckets, headers);
+        this.signatures = new RefusedSignatureLimit(buckets, headers);
         Gauge.builder(CONCURRENCY_METRIC, concurrencyLimit, AccountConcurrencyLimit::running)
                 .tag("state", "running")
                 .register(registry);
@@ -56,7 +56,7 @@ public final class RateLimiter {
                 .register(registry);
         // Registers all counters at 0, because rate queries need a first value.
         for (RequestKind kind : RequestKind.values()) {
-            for (Scope scope : Scope.values()) {
+            for (RateLimitScope scope : RateLimitScope.values()) {
                 refusals(kind, scope);
             }
         }
@@ -103,10 +103,11 @@ public final class RateLimiter {
                         ? token.userId()
                         : null;
         if (account != null && concurrencyLimit.isFull(account)) {
-            refuseToWait(call, kind);
+            refuseQueuedRequest(call, kind);
             return;
         }
-        Refusal refusal = buckets.take(keys(kind, token, Networks.of(headers.caller(call))));
+        Refusal refusal =
+                buckets.take(keys(kind, token, IpNetworks.of(headers.callerIpAddress(call))));
         if (refusal != null) {
             refuse(call, refusal);
         } else if (account == null) {
@@ -124,7 +125,7 @@ public final class RateLimiter {
         if (!ballots.isOftenRefused(voter)) {
             forward.run();
         } else if (concurrencyLimit.isFull(voter)) {
-            refuseToWait(call, RequestKind.BALLOT_CHANGES);
+            refuseQueuedRequest(call, RequestKind.BALLOT_CHANGES);
         } else {
             forwardOrQueue(call, RequestKind.BALLOT_CHANGES, voter, forward);
         }
@@ -148,7 +149,7 @@ public final class RateLimiter {
                                 longestWaitMillis,
                                 _ -> {
                                     if (concurrencyLimit.withdraw(account, onAdmitted)) {
-                                        refuseToWait(call, kind);
+                                        refuseQueuedRequest(call, kind);
                                     }
                                 });
         call.end().always(() -> call.vertx().cancelTimer(timeoutTimer));
@@ -175,8 +176,8 @@ public final class RateLimiter {
         forward.run();
     }
 
-    private void refuseToWait(Call call, RequestKind kind) {
-        refusals(kind, Scope.ACCOUNT).increment();
+    private void refuseQueuedRequest(Call call, RequestKind kind) {
+        refusals(kind, RateLimitScope.ACCOUNT).increment();
         call.response()
                 .putHeader(
                         "RateLimit-Policy",
@@ -194,16 +195,16 @@ public final class RateLimiter {
 
     private static Key[] keys(RequestKind kind, @Nullable VerifiedToken token, String network) {
         if (token == null) {
-            return new Key[] {new Key(kind, Scope.GUESTS, network)};
+            return new Key[] {new Key(kind, RateLimitScope.GUESTS, network)};
         }
         String account = token.userId().toString();
-        Key address = new Key(kind, Scope.ADDRESS, network);
+        Key address = new Key(kind, RateLimitScope.ADDRESS, network);
         return switch (token.scope()) {
-            case ALL, BALLOT -> new Key[] {new Key(kind, Scope.ACCOUNT, account), address};
+            case ALL, BALLOT -> new Key[] {new Key(kind, RateLimitScope.ACCOUNT, account), address};
             case READ, VOTE, MANAGE ->
                     new Key[] {
-                        new Key(kind, Scope.PROGRAM, account + "/" + token.sessionId()),
-                        new Key(kind, Scope.PROGRAMS, account),
+                        new Key(kind, RateLimitScope.PROGRAM, account + "/" + token.sessionId()),
+                        new Key(kind, RateLimitScope.PROGRAMS, account),
                         address
                     };
         };
@@ -238,7 +239,7 @@ public final class RateLimiter {
                         .retryAfter(Duration.ofSeconds(retryAfterSeconds)));
     }
 
-    private Counter refusals(RequestKind kind, Scope scope) {
+    private Counter refusals(RequestKind kind, RateLimitScope scope) {
         return registry.counter(
                 "dao.gateway.rate.limited", "kind", kind.label(), "scope", scope.label());
     }

@@ -42,7 +42,7 @@ enum RequestKind {
     /**
      * The kind of a request; null if it has no limit: cheap anonymous reads, which caches answer,
      * and the use of a mailed voting link. First ballots are also BALLOT_CHANGES here; {@link
-     * StoredBallots} exempts them later.
+     * FirstBallotTracker} exempts them later.
      */
     static @Nullable RequestKind of(HttpMethod method, String uri, Route route, boolean signedIn) {
         if (method == HttpMethod.GET || method == HttpMethod.HEAD || method == HttpMethod.OPTIONS) {

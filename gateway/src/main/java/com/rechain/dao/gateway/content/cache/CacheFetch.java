@@ -37,7 +37,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
     private @Nullable Runnable stopTimer;
     private @Nullable Runnable cancel;
     private @Nullable ServiceResponse response;
-    private @Nullable Freshness freshness;
+    private @Nullable ResponseLifetime freshness;
 
     /**
      * @param first the request that caused the fetch; null if it only refreshes a stale response
@@ -96,7 +96,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
 
     @Override
     public void writeHeaders(RequestHeaders headers, Call call, MultiMap to, long remaining) {
-        headers.writeOwn(call, to, remaining);
+        headers.writeGatewayHeaders(call, to, remaining);
         to.set(HttpHeaders.ACCEPT_ENCODING, AcceptedCodings.field(key.codings()));
         if (previous != null && previous.hasEntityTag()) {
             to.set(HttpHeaders.IF_NONE_MATCH, previous.content().etag());
@@ -108,12 +108,14 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         int status = received.status();
         if (status == 304 && previous != null) {
             received.discard();
-            finishRevalidation(previous, Freshness.of(200, received.headers(), cache.config()));
+            finishRevalidation(
+                    previous, ResponseLifetime.of(200, received.headers(), cache.config()));
         } else if (status >= 500 && previousReplacesError()) {
             received.discard();
             sendPrevious();
         } else {
-            Freshness found = Freshness.of(status, received.headers(), cache.config());
+            ResponseLifetime found =
+                    ResponseLifetime.of(status, received.headers(), cache.config());
             freshness = found;
             response = received;
             if (found == null || declaresTooLargeBody(received.headers())) {
@@ -127,7 +129,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
     @Override
     public void collected(Buffer body) {
         ServiceResponse received = response;
-        Freshness lifetime = freshness;
+        ResponseLifetime lifetime = freshness;
         if (received != null && lifetime != null) {
             CachedResponse.Content content =
                     PreparedResponses.prepare(received.status(), received.headers(), body);
@@ -157,7 +159,7 @@ final class CacheFetch implements ResponseHandler, ServiceResponse.BodyCollector
         resumeAll(request -> cache.sendProblem(request, problem));
     }
 
-    private void finishRevalidation(CachedResponse old, @Nullable Freshness lifetime) {
+    private void finishRevalidation(CachedResponse old, @Nullable ResponseLifetime lifetime) {
         if (lifetime == null) {
             resumeAll(request -> cache.forward(request, CacheResult.PASS));
         } else {

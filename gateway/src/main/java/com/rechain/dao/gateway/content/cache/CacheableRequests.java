@@ -33,7 +33,7 @@ final class CacheableRequests {
     private CacheableRequests() {}
 
     /** Whether the response may be shared with other callers. */
-    static boolean test(Call call, Route route) {
+    static boolean isShareable(Call call, Route route) {
         if (call.hasBody() || !route.shared()) {
             return false;
         }
@@ -52,7 +52,7 @@ final class CacheableRequests {
     }
 
     /** Whether the caller demands a newly fetched response with {@code no-cache}. */
-    static boolean wantsNew(Call call) {
+    static boolean demandsRevalidation(Call call) {
         return contains(call.request().headers().get(HttpHeaders.CACHE_CONTROL), "no-cache");
     }
 

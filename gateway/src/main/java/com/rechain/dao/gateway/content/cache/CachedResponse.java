@@ -16,7 +16,7 @@ final class CachedResponse implements CacheEntry {
     private static final int OVERHEAD = 512;
 
     private final Content content;
-    private final Freshness freshness;
+    private final ResponseLifetime freshness;
     private final long createdAt;
     private final long purgesBefore;
     private volatile long checkedPurges;
@@ -39,7 +39,7 @@ final class CachedResponse implements CacheEntry {
      * @param now when the response arrived, by {@link System#nanoTime}
      * @param purgesBefore the purge count when the response was requested
      */
-    CachedResponse(Content content, Freshness freshness, long now, long purgesBefore) {
+    CachedResponse(Content content, ResponseLifetime freshness, long now, long purgesBefore) {
         this.content = content;
         this.freshness = freshness;
         this.createdAt = now - TimeUnit.MILLISECONDS.toNanos(freshness.age());
@@ -48,7 +48,7 @@ final class CachedResponse implements CacheEntry {
     }
 
     /** The same content with a new lifetime, after the service has confirmed it. */
-    CachedResponse revalidated(Freshness newFreshness, long now, long purges) {
+    CachedResponse revalidated(ResponseLifetime newFreshness, long now, long purges) {
         return new CachedResponse(content, newFreshness, now, purges);
     }
 
@@ -100,7 +100,7 @@ final class CachedResponse implements CacheEntry {
 
     @Override
     public long lifeNanos() {
-        return TimeUnit.MILLISECONDS.toNanos(freshness.life() - freshness.age());
+        return TimeUnit.MILLISECONDS.toNanos(freshness.maxUsableAge() - freshness.age());
     }
 
     @Override

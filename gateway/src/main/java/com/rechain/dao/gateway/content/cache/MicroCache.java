@@ -75,7 +75,7 @@ public final class MicroCache implements PurgeTarget {
         }
         int codings =
                 AcceptedCodings.variant(call.request().getHeader(HttpHeaders.ACCEPT_ENCODING));
-        if (codings < 0 || !CacheableRequests.test(call, route)) {
+        if (codings < 0 || !CacheableRequests.isShareable(call, route)) {
             forward(call, route, forwarder, CacheResult.BYPASS);
         } else {
             lookUp(new CacheKey(call.request().uri(), codings), call, route, forwarder);
@@ -180,7 +180,9 @@ public final class MicroCache implements PurgeTarget {
             case CacheEntry.NotCacheable _ -> forward(call, route, forwarder, CacheResult.PASS);
             case CachedResponse stored -> {
                 boolean outdated = stored.isOutdated(purges);
-                if (outdated || CacheableRequests.wantsNew(call) || !isUsable(stored, now)) {
+                if (outdated
+                        || CacheableRequests.demandsRevalidation(call)
+                        || !isUsable(stored, now)) {
                     WaitingRequest request =
                             WaitingRequest.of(key, call, route, forwarder, purges.count());
                     fetch(request, outdated ? null : stored);

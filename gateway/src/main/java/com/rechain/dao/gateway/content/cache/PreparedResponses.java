@@ -54,7 +54,7 @@ final class PreparedResponses {
         to.setAll(notModified ? content.notModifiedHeaders() : content.headers());
         to.set(HttpHeaders.AGE, age(stored.age(now)));
         to.set(CACHE_STATUS, cacheStatus);
-        ResponseHeaders.addOwn(call, to);
+        ResponseHeaders.addPerRequest(call, to);
         response.setStatusCode(notModified ? NOT_MODIFIED : content.status());
         if (notModified) {
             response.end();

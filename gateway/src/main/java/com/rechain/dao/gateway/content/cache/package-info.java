@@ -12,8 +12,8 @@
  *       com.rechain.dao.gateway.content.cache.WaitingRequest} for a {@link
  *       com.rechain.dao.gateway.content.cache.CacheFetch}, which asks the service once for all that
  *       wait.
- *   <li>{@link com.rechain.dao.gateway.content.cache.Freshness} reads from the headers whether the
- *       response may be stored, and for how long.
+ *   <li>{@link com.rechain.dao.gateway.content.cache.ResponseLifetime} reads from the headers
+ *       whether the response may be stored, and for how long.
  *   <li>{@link com.rechain.dao.gateway.content.cache.purge.PurgeHistory} knows which stored
  *       responses have been outdated by a change since.
  * </ol>

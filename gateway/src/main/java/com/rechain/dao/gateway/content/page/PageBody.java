@@ -14,19 +14,19 @@ import java.util.stream.Collectors;
 final class PageBody {
     private static final int FRAME_BYTES = 300;
 
-    private final Map<PartKind, byte[]> parts = new EnumMap<>(PartKind.class);
-    private final Set<PartKind> missing = EnumSet.noneOf(PartKind.class);
+    private final Map<PagePartKind, byte[]> parts = new EnumMap<>(PagePartKind.class);
+    private final Set<PagePartKind> missing = EnumSet.noneOf(PagePartKind.class);
 
-    void add(PartKind kind, byte[] json) {
+    void add(PagePartKind kind, byte[] json) {
         parts.put(kind, json);
     }
 
-    void addMissing(PartKind kind) {
+    void addMissing(PagePartKind kind) {
         missing.add(kind);
     }
 
     /** Adds a list that was put together from its items. */
-    void addList(PartKind kind, List<byte[]> items) {
+    void addList(PagePartKind kind, List<byte[]> items) {
         ByteArrayOutputStream list = new ByteArrayOutputStream();
         write(list, "{\"items\":[");
         for (int i = 0; i < items.size(); i++) {

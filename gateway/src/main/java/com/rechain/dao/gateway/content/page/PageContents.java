@@ -15,48 +15,50 @@ final class PageContents {
     private PageContents() {}
 
     static Future<?> loadStartPage(PageRequest page) {
-        return Future.all(page.main(PartKind.VOTES, ""), page.addOptional(PartKind.MEETINGS, ""));
+        return Future.all(
+                page.main(PagePartKind.VOTES, ""), page.addOptional(PagePartKind.MEETINGS, ""));
     }
 
     static Future<?> loadSpacePage(PageRequest page, String idOrSlug) {
-        return page.main(PartKind.OVERVIEW, idOrSlug)
+        return page.main(PagePartKind.OVERVIEW, idOrSlug)
                 .compose(overview ->
                         Future.all(
                                 addProposalsAndSummaries(page, overview.facts().getFirst()),
-                                page.addOptional(PartKind.MEETINGS, "")));
+                                page.addOptional(PagePartKind.MEETINGS, "")));
     }
 
     private static Future<?> addProposalsAndSummaries(PageRequest page, String spaceId) {
-        return page.addOptional(PartKind.PROPOSALS, spaceId)
+        return page.addOptional(PagePartKind.PROPOSALS, spaceId)
                 .compose(list ->
                         list.filter(found -> !found.facts().isEmpty())
                                 .map(found ->
                                         page.addOptional(
-                                                PartKind.SUMMARIES, PartKind.keyOf(found.facts())))
+                                                PagePartKind.SUMMARIES,
+                                                PagePartKind.keyOf(found.facts())))
                                 .orElseGet(Future::succeededFuture));
     }
 
     static Future<?> loadProposalPage(PageRequest page, String id) {
-        String space = page.knownSpace(PartKind.PROPOSAL, id);
+        String space = page.knownSpace(PagePartKind.PROPOSAL, id);
         if (space != null) {
-            return page.addOptional(PartKind.OVERVIEW, space)
-                    .compose(_ -> page.main(PartKind.PROPOSAL, id))
+            return page.addOptional(PagePartKind.OVERVIEW, space)
+                    .compose(_ -> page.main(PagePartKind.PROPOSAL, id))
                     .compose(proposal -> addCommentsAndResult(page, id, proposal));
         }
-        return page.main(PartKind.PROPOSAL, id)
+        return page.main(PagePartKind.PROPOSAL, id)
                 .compose(proposal ->
-                        page.addOptional(PartKind.OVERVIEW, proposal.facts().getFirst())
+                        page.addOptional(PagePartKind.OVERVIEW, proposal.facts().getFirst())
                                 .compose(_ -> addCommentsAndResult(page, id, proposal)));
     }
 
-    private static Future<?> addCommentsAndResult(PageRequest page, String id, Part proposal) {
+    private static Future<?> addCommentsAndResult(PageRequest page, String id, PagePart proposal) {
         String state = proposal.facts().get(1);
         return Future.all(
                 state.equals("DRAFT")
                         ? Future.succeededFuture()
-                        : page.addOptional(PartKind.COMMENTS, id),
+                        : page.addOptional(PagePartKind.COMMENTS, id),
                 WITHOUT_A_RESULT.contains(state)
                         ? Future.succeededFuture()
-                        : page.addOptional(PartKind.RESULT, id));
+                        : page.addOptional(PagePartKind.RESULT, id));
     }
 }

@@ -21,7 +21,7 @@ public final class WebApp {
     private final Map<String, byte[]> contents;
     private final Map<String, LocalPage> files;
     private final LocalPage document;
-    private final @Nullable SafeApp safe;
+    private final @Nullable SafeWalletEmbedding safe;
     private final String extraPolicy;
 
     private WebApp(
@@ -29,7 +29,7 @@ public final class WebApp {
             Map<String, LocalPage> files,
             LocalPage document,
             String extraPolicy,
-            @Nullable SafeApp safe) {
+            @Nullable SafeWalletEmbedding safe) {
         this.contents = contents;
         this.files = files;
         this.document = document;
@@ -65,7 +65,9 @@ public final class WebApp {
     }
 
     private static WebApp of(
-            Map<String, byte[]> contents, String extraDirectives, @Nullable SafeApp safe) {
+            Map<String, byte[]> contents,
+            String extraDirectives,
+            @Nullable SafeWalletEmbedding safe) {
         Map<String, LocalPage> files = new HashMap<>();
         contents.forEach((path, content) -> {
             if (!isCompressed(path)) {
@@ -78,7 +80,7 @@ public final class WebApp {
                                 ? file.framedBy(safe.origin())
                                 : file);
                 if (safe != null && path.equals("/manifest.webmanifest")) {
-                    files.put(SafeApp.MANIFEST, safe.withCors(file));
+                    files.put(SafeWalletEmbedding.MANIFEST, safe.withCors(file));
                 }
             }
         });
@@ -93,7 +95,7 @@ public final class WebApp {
         return of(agent.addTo(contents), agent.policy(), safe);
     }
 
-    public WebApp with(SafeApp safeApp) {
+    public WebApp with(SafeWalletEmbedding safeApp) {
         return of(safeApp.addTo(contents), extraPolicy, safeApp);
     }
 
@@ -110,7 +112,8 @@ public final class WebApp {
 
     /** The file at {@code path}; null if there is none. */
     @Nullable LocalPage file(String path) {
-        return files.get(path.endsWith(SafeApp.MANIFEST) ? SafeApp.MANIFEST : path);
+        return files.get(
+                path.endsWith(SafeWalletEmbedding.MANIFEST) ? SafeWalletEmbedding.MANIFEST : path);
     }
 
     LocalPage document() {

@@ -11,7 +11,7 @@ public enum BalanceStrategy {
         return switch (this) {
             case ROUND_ROBIN -> new RoundRobin();
             case LEAST_REQUESTS -> new LeastRequests();
-            case POWER_OF_TWO -> new PowerOfTwo();
+            case POWER_OF_TWO -> new PowerOfTwoChoices();
         };
     }
 }

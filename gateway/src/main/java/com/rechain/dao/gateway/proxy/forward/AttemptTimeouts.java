@@ -16,7 +16,7 @@ final class AttemptTimeouts {
     private static final long NONE = -1;
 
     private final Vertx vertx;
-    private final Set<Attempt> inFlight = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<ProxyAttempt> inFlight = Collections.newSetFromMap(new IdentityHashMap<>());
     private long timer = NONE;
 
     AttemptTimeouts(Vertx vertx) {
@@ -28,25 +28,25 @@ final class AttemptTimeouts {
         timer = NONE;
     }
 
-    void register(Attempt attempt) {
+    void register(ProxyAttempt attempt) {
         inFlight.add(attempt);
         if (timer == NONE) {
             timer = vertx.setPeriodic(CHECK_EVERY_MILLIS, _ -> check(System.nanoTime()));
         }
     }
 
-    void unregister(Attempt attempt) {
+    void unregister(ProxyAttempt attempt) {
         inFlight.remove(attempt);
     }
 
     private void check(long now) {
-        List<Attempt> late = new ArrayList<>(0);
-        for (Attempt attempt : inFlight) {
+        List<ProxyAttempt> late = new ArrayList<>(0);
+        for (ProxyAttempt attempt : inFlight) {
             if (attempt.isLate(now)) {
                 late.add(attempt);
             }
         }
-        for (Attempt attempt : late) {
+        for (ProxyAttempt attempt : late) {
             // Checked again, because expiring an earlier attempt may have used the last retry.
             if (attempt.isLate(now)) {
                 attempt.expire();

@@ -52,7 +52,7 @@ public final class Forwarder {
 
     /** Forwards {@code call} to the service of {@code route} and streams the response back. */
     public void forward(Call call, Route route) {
-        new Exchange(this, call, route, new ResponseHandler.ToCaller(call)).startForCaller();
+        new ProxyExchange(this, call, route, new ResponseHandler.ToCaller(call)).startForCaller();
     }
 
     /**
@@ -63,7 +63,7 @@ public final class Forwarder {
      * @return cancels the exchange; must run on this event loop
      */
     public Runnable fetch(Call call, Route route, ResponseHandler handler) {
-        Exchange exchange = new Exchange(this, call, route, handler);
+        ProxyExchange exchange = new ProxyExchange(this, call, route, handler);
         exchange.start();
         return exchange::cancel;
     }

@@ -8,8 +8,8 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 
 /**
- * Decides what an {@link Exchange} sends to a service and what happens with the response. Either
- * {@link #responded} or {@link #failed} is called, unless the caller disconnects.
+ * Decides what an {@link ProxyExchange} sends to a service and what happens with the response.
+ * Either {@link #responded} or {@link #failed} is called, unless the caller disconnects.
  */
 public interface ResponseHandler {
     default HttpMethod method(Call call) {

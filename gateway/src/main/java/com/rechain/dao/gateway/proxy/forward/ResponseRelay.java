@@ -24,13 +24,13 @@ public final class ResponseRelay {
     private static final int MAX_UNSENT_EVENT_BYTES = 16 * 1024;
 
     private final Call call;
-    private final Attempt attempt;
+    private final ProxyAttempt attempt;
     private final HttpClientResponse from;
     private @Nullable EventBoundary events;
     private long stallTimer = NO_TIMER;
     private boolean finished;
 
-    ResponseRelay(Call call, Attempt attempt, HttpClientResponse from) {
+    ResponseRelay(Call call, ProxyAttempt attempt, HttpClientResponse from) {
         this.call = call;
         this.attempt = attempt;
         this.from = from;
@@ -105,7 +105,7 @@ public final class ResponseRelay {
         to.write(chunk);
         if (!finished && stallTimer == NO_TIMER && to.writeQueueFull()) {
             from.pause();
-            stallTimer = call.vertx().setTimer(attempt.silenceMillis(), _ -> call.end().abort());
+            stallTimer = call.vertx().setTimer(attempt.maxSilenceMillis(), _ -> call.end().abort());
             to.drainHandler(_ -> resume());
         }
     }

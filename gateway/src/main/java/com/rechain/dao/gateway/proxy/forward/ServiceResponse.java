@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * body must be called; until then it occupies a connection to the instance.
  */
 public final class ServiceResponse {
-    private final Attempt attempt;
+    private final ProxyAttempt attempt;
     private final HttpClientResponse response;
 
-    ServiceResponse(Attempt attempt, HttpClientResponse response) {
+    ServiceResponse(ProxyAttempt attempt, HttpClientResponse response) {
         this.attempt = attempt;
         this.response = response;
     }
@@ -56,7 +56,7 @@ public final class ServiceResponse {
 
     /** Reads the whole body, up to {@code max} bytes. */
     public void collect(int max, BodyCollector collector) {
-        Collection collection = new Collection(max, collector);
+        BodyAccumulator collection = new BodyAccumulator(max, collector);
         response.exceptionHandler(_ -> collection.interrupted());
         response.handler(collection::add);
         response.endHandler(_ -> collection.complete());
@@ -92,13 +92,13 @@ public final class ServiceResponse {
         }
     }
 
-    private final class Collection {
+    private final class BodyAccumulator {
         private final int max;
         private final BodyCollector collector;
         private final Buffer body = Buffer.buffer();
         private boolean finished;
 
-        Collection(int max, BodyCollector collector) {
+        BodyAccumulator(int max, BodyCollector collector) {
             this.max = max;
             this.collector = collector;
         }

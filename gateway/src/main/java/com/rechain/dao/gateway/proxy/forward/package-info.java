@@ -3,9 +3,9 @@
  *
  * <ol>
  *   <li>{@link com.rechain.dao.gateway.proxy.forward.Forwarder} starts an {@link
- *       com.rechain.dao.gateway.proxy.forward.Exchange} for each request.
- *   <li>The exchange makes an {@link com.rechain.dao.gateway.proxy.forward.Attempt} at one instance
- *       after the other until one responds.
+ *       com.rechain.dao.gateway.proxy.forward.ProxyExchange} for each request.
+ *   <li>The exchange makes an {@link com.rechain.dao.gateway.proxy.forward.ProxyAttempt} at one
+ *       instance after the other until one responds.
  *   <li>A {@link com.rechain.dao.gateway.proxy.forward.ResponseHandler} decides what happens with
  *       the {@link com.rechain.dao.gateway.proxy.forward.ServiceResponse}: {@link
  *       com.rechain.dao.gateway.proxy.forward.ResponseRelay} streams it to the caller, or the cache

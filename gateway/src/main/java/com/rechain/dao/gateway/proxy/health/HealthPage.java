@@ -1,8 +1,8 @@
 package com.rechain.dao.gateway.proxy.health;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.rechain.dao.gateway.proxy.upstream.Instance;
 import com.rechain.dao.gateway.proxy.upstream.Readiness;
+import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
@@ -58,7 +58,7 @@ public final class HealthPage implements LocalPage {
         return state == State.DOWN && !service.isEssential() ? State.DEGRADED : state;
     }
 
-    private static ServiceState state(List<Instance> instances) {
+    private static ServiceState state(List<UpstreamInstance> instances) {
         long ready = instances.stream().filter(i -> i.readiness() == Readiness.READY).count();
         State state =
                 ready == 0 ? State.DOWN : ready < instances.size() ? State.DEGRADED : State.UP;

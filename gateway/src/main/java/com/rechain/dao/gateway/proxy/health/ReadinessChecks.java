@@ -1,7 +1,7 @@
 package com.rechain.dao.gateway.proxy.health;
 
-import com.rechain.dao.gateway.proxy.upstream.Instance;
 import com.rechain.dao.gateway.proxy.upstream.Readiness;
+import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.proxy.upstream.address.InstanceAddress;
 import com.rechain.dao.gateway.request.route.Service;
@@ -25,7 +25,7 @@ public final class ReadinessChecks {
     private final Upstreams upstreams;
     private final HealthConfig config;
     private final HttpClient http;
-    private final Map<Instance, Integer> failures = new WeakHashMap<>();
+    private final Map<UpstreamInstance, Integer> failures = new WeakHashMap<>();
     private long rounds;
     private volatile boolean stopped;
 
@@ -56,7 +56,7 @@ public final class ReadinessChecks {
         }
         boolean withUnused = rounds++ % UNUSED_ROUNDS == 0;
         for (Service service : Service.values()) {
-            for (Instance instance : upstreams.of(service).instances()) {
+            for (UpstreamInstance instance : upstreams.of(service).instances()) {
                 if (withUnused || !instance.isUnused() || failures.containsKey(instance)) {
                     check(instance);
                 }
@@ -68,7 +68,7 @@ public final class ReadinessChecks {
         vertx.setTimer(every + jitter, _ -> checkAll());
     }
 
-    private void check(Instance instance) {
+    private void check(UpstreamInstance instance) {
         InstanceAddress address = instance.address();
         RequestOptions options =
                 new RequestOptions()
@@ -87,12 +87,12 @@ public final class ReadinessChecks {
         return response.end().map(_ -> response.statusCode());
     }
 
-    private void responded(Instance instance, int status) {
+    private void responded(UpstreamInstance instance, int status) {
         failures.remove(instance);
         instance.setReadiness(status == 200 ? Readiness.READY : Readiness.NOT_READY);
     }
 
-    private void failed(Instance instance) {
+    private void failed(UpstreamInstance instance) {
         int inARow = failures.merge(instance, 1, Integer::sum);
         if (inARow >= config.silences() || instance.readiness() == Readiness.UNKNOWN) {
             instance.setReadiness(Readiness.SILENT);

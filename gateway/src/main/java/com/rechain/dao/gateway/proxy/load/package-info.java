@@ -1,6 +1,6 @@
 /**
  * Measures load and decides how many requests to accept: {@link
- * com.rechain.dao.gateway.proxy.load.AdaptiveLimit} for an instance, {@link
+ * com.rechain.dao.gateway.proxy.load.AdaptiveConcurrencyLimit} for an instance, {@link
  * com.rechain.dao.gateway.proxy.load.SlowStart} for a new one, and {@link
  * com.rechain.dao.gateway.proxy.load.EventLoopDelay} for the gateway itself.
  */

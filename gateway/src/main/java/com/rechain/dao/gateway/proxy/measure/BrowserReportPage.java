@@ -43,7 +43,7 @@ public final class BrowserReportPage implements LocalPage {
     private final RequestHeaders headers;
     private final BrowserMetrics metrics;
     private final BrowserErrorLog errors = new BrowserErrorLog(Ticker.systemTicker());
-    private final ReportLimit limit = new ReportLimit(Ticker.systemTicker());
+    private final BrowserReportLimit limit = new BrowserReportLimit(Ticker.systemTicker());
 
     /**
      * @param headers determines the caller's IP address
@@ -68,14 +68,14 @@ public final class BrowserReportPage implements LocalPage {
                     call,
                     GatewayProblem.UNSUPPORTED_MEDIA_TYPE.with(
                             "`Content-Type`: expected application/json."));
-        } else if (!limit.tryAcquire(headers.caller(call))) {
+        } else if (!limit.tryAcquire(headers.callerIpAddress(call))) {
             GatewayResponses.sendProblem(
                     call,
                     GatewayProblem.TOO_MANY_REQUESTS
                             .with(
                                     "One address can send %d reports a minute."
-                                            .formatted(ReportLimit.PER_MINUTE))
-                            .retryAfter(ReportLimit.WINDOW));
+                                            .formatted(BrowserReportLimit.PER_MINUTE))
+                            .retryAfter(BrowserReportLimit.WINDOW));
         } else {
             BufferedBody.read(call, LARGEST_BODY, body -> handleBody(call, body));
         }

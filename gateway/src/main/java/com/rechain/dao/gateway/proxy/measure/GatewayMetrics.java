@@ -1,9 +1,9 @@
 package com.rechain.dao.gateway.proxy.measure;
 
 import com.rechain.dao.gateway.proxy.upstream.AttemptResult;
-import com.rechain.dao.gateway.proxy.upstream.Instance;
 import com.rechain.dao.gateway.proxy.upstream.Readiness;
 import com.rechain.dao.gateway.proxy.upstream.Upstream;
+import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.request.route.Priority;
 import com.rechain.dao.gateway.request.route.PublicRoutes;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GatewayMetrics {
     /** Which part of the platform is overloaded when a request is rejected. */
-    public enum Shed {
+    public enum OverloadSource {
         /** The instances of the service. */
         SERVICE,
         /** The gateway itself. */
@@ -40,7 +40,7 @@ public final class GatewayMetrics {
     private final MeterRegistry registry;
     private final Map<ResponseKey, Timer> responses = new ConcurrentHashMap<>();
     private final Map<Service, Map<AttemptResult, Timer>> attempts = new EnumMap<>(Service.class);
-    private final Map<Shedding, Counter> sheds = new HashMap<>();
+    private final Map<ShedCounterKey, Counter> sheds = new HashMap<>();
     private final Map<Service, Counter> retries = new EnumMap<>(Service.class);
     private final Map<Service, Counter> ejections = new EnumMap<>(Service.class);
 
@@ -52,8 +52,8 @@ public final class GatewayMetrics {
             attempts.put(service, attemptTimers(service));
             watch(upstreams.of(service));
             for (Priority priority : Priority.values()) {
-                for (Shed where : Shed.values()) {
-                    Shedding shedding = new Shedding(service, priority, where);
+                for (OverloadSource where : OverloadSource.values()) {
+                    ShedCounterKey shedding = new ShedCounterKey(service, priority, where);
                     sheds.put(shedding, counter(shedding));
                 }
             }
@@ -75,7 +75,7 @@ public final class GatewayMetrics {
     }
 
     /** Deletes all recorded responses, because those of the warm-up must not count. */
-    public void forgetResponses() {
+    public void clearResponseTimers() {
         responses.values().forEach(registry::remove);
         responses.clear();
     }
@@ -99,8 +99,8 @@ public final class GatewayMetrics {
         increment(retries.get(service));
     }
 
-    public void recordShed(Service service, Priority priority, Shed where) {
-        increment(sheds.get(new Shedding(service, priority, where)));
+    public void recordShed(Service service, Priority priority, OverloadSource where) {
+        increment(sheds.get(new ShedCounterKey(service, priority, where)));
     }
 
     public void recordEjection(Service service) {
@@ -117,7 +117,7 @@ public final class GatewayMetrics {
         return Counter.builder(name).tag("service", service.label()).register(registry);
     }
 
-    private Counter counter(Shedding shedding) {
+    private Counter counter(ShedCounterKey shedding) {
         return Counter.builder("dao.gateway.shed")
                 .tag("service", shedding.service().label())
                 .tag("priority", shedding.priority().name().toLowerCase(Locale.ROOT))
@@ -148,12 +148,12 @@ public final class GatewayMetrics {
     }
 
     private void watch(Upstream upstream) {
-        sumGauge("dao.gateway.in.flight", upstream, Instance::inFlight).register(registry);
+        sumGauge("dao.gateway.in.flight", upstream, UpstreamInstance::inFlight).register(registry);
         sumGauge("dao.gateway.streams", upstream, i -> i.inFlight(Traffic.STREAM))
                 .register(registry);
         sumGauge("dao.gateway.uploads", upstream, i -> i.inFlight(Traffic.UPLOAD))
                 .register(registry);
-        sumGauge("dao.gateway.limit", upstream, Instance::limit).register(registry);
+        sumGauge("dao.gateway.limit", upstream, UpstreamInstance::limit).register(registry);
         for (Readiness readiness : Readiness.values()) {
             sumGauge("dao.gateway.instances", upstream, i -> i.readiness() == readiness ? 1 : 0)
                     .tag("readiness", readiness.name().toLowerCase(Locale.ROOT))
@@ -163,7 +163,7 @@ public final class GatewayMetrics {
 
     /** A gauge that adds up {@code value} over all instances of a service. */
     private static Gauge.Builder<Upstream> sumGauge(
-            String name, Upstream upstream, ToIntFunction<Instance> value) {
+            String name, Upstream upstream, ToIntFunction<UpstreamInstance> value) {
         return Gauge.builder(name, upstream, u -> u.instances().stream().mapToInt(value).sum())
                 .tag("service", upstream.service().label());
     }
@@ -178,7 +178,7 @@ public final class GatewayMetrics {
         };
     }
 
-    private record Shedding(Service service, Priority priority, Shed where) {}
+    private record ShedCounterKey(Service service, Priority priority, OverloadSource where) {}
 
     private record ResponseKey(String uri, String method, int status) {}
 }

@@ -24,7 +24,7 @@ public final class Upstream {
     private final Balancer balancer;
     private final RetryBudget retries;
     private final AverageTime usualTime = new AverageTime();
-    private volatile List<Instance> instances = List.of();
+    private volatile List<UpstreamInstance> instances = List.of();
 
     Upstream(Service service, Balancer balancer, RetryBudget retries) {
         this.service = service;
@@ -36,13 +36,14 @@ public final class Upstream {
         return service;
     }
 
-    public List<Instance> instances() {
+    public List<UpstreamInstance> instances() {
         return instances;
     }
 
     /** Picks round-robin for the gateway's own requests: among ready instances, else all. */
-    public Optional<Instance> roundRobin(int turn) {
-        List<Instance> ready = matchingOrAll(instances, i -> i.readiness() == Readiness.READY);
+    public Optional<UpstreamInstance> roundRobin(int turn) {
+        List<UpstreamInstance> ready =
+                matchingOrAll(instances, i -> i.readiness() == Readiness.READY);
         return ready.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ready.get(Math.floorMod(turn, ready.size())));
@@ -53,70 +54,76 @@ public final class Upstream {
     }
 
     /** How long short requests take on warm instances. */
-    AverageTime usualTime() {
+    AverageTime warmResponseTime() {
         return usualTime;
     }
 
     /** Replaces the instances. Requests in flight to removed ones are not interrupted. */
-    void setInstances(List<Instance> newInstances) {
+    void setInstances(List<UpstreamInstance> newInstances) {
         instances = List.copyOf(newInstances);
     }
 
     /** Chooses an instance for the next attempt, but none of {@code tried}. */
-    public InstanceChoice choose(Collection<Instance> tried, Traffic traffic, Priority priority) {
-        List<Instance> allowed = only(instances, i -> i.isAllowed() && !tried.contains(i));
-        List<Instance> candidates = matchingOrAll(allowed, i -> !i.isEjected());
+    public InstanceChoice choose(
+            Collection<UpstreamInstance> tried, Traffic traffic, Priority priority) {
+        List<UpstreamInstance> allowed =
+                filter(instances, i -> i.isAllowedByBreaker() && !tried.contains(i));
+        List<UpstreamInstance> candidates = matchingOrAll(allowed, i -> !i.isEjected());
         candidates = matchingOrAll(candidates, i -> i.readiness() == Readiness.READY);
         boolean anyLeft = !candidates.isEmpty();
-        candidates = only(candidates, i -> i.hasCapacity(traffic, priority));
+        candidates = filter(candidates, i -> i.hasCapacity(traffic, priority));
         while (!candidates.isEmpty()) {
-            Instance chosen =
+            UpstreamInstance chosen =
                     traffic.isPacedByCaller()
                             ? fewest(candidates, traffic)
                             : balancer.choose(candidates);
             if (chosen.tryAcquire(traffic, priority)) {
                 return new InstanceChoice.Chosen(chosen);
             }
-            Instance full = chosen;
-            candidates = only(candidates, i -> i != full);
+            UpstreamInstance full = chosen;
+            candidates = filter(candidates, i -> i != full);
         }
         return anyLeft ? new InstanceChoice.Full() : new InstanceChoice.NoneLeft();
     }
 
     /** Whether the retry budget allows a retry, and an untried instance could take it. */
-    public boolean canRetry(Collection<Instance> tried, Traffic traffic, Priority priority) {
+    public boolean canRetry(
+            Collection<UpstreamInstance> tried, Traffic traffic, Priority priority) {
         return !retries.isSpent()
                 && instances.stream()
                         .anyMatch(i ->
                                 !tried.contains(i)
-                                        && i.isAllowed()
+                                        && i.isAllowedByBreaker()
                                         && i.readiness() != Readiness.SILENT
                                         && i.hasCapacity(traffic, priority));
     }
 
     /** Streams and uploads last long, so they go to the instance with the fewest of them. */
-    private static Instance fewest(List<Instance> from, Traffic traffic) {
+    private static UpstreamInstance fewest(List<UpstreamInstance> from, Traffic traffic) {
         return Collections.min(from, Comparator.comparingInt(i -> i.inFlight(traffic)));
     }
 
-    private static List<Instance> matchingOrAll(List<Instance> from, Predicate<Instance> wanted) {
-        List<Instance> passed = only(from, wanted);
+    private static List<UpstreamInstance> matchingOrAll(
+            List<UpstreamInstance> from, Predicate<UpstreamInstance> wanted) {
+        List<UpstreamInstance> passed = filter(from, wanted);
         return passed.isEmpty() ? from : passed;
     }
 
     // Filters the list, without a copy in the usual case that all instances match.
-    private static List<Instance> only(List<Instance> from, Predicate<Instance> wanted) {
+    private static List<UpstreamInstance> filter(
+            List<UpstreamInstance> from, Predicate<UpstreamInstance> wanted) {
         for (int i = 0; i < from.size(); i++) {
             if (!wanted.test(from.get(i))) {
-                return copyOnly(from, wanted);
+                return filteredCopy(from, wanted);
             }
         }
         return from;
     }
 
-    private static List<Instance> copyOnly(List<Instance> from, Predicate<Instance> wanted) {
-        List<Instance> passed = new ArrayList<>(from.size());
-        for (Instance instance : from) {
+    private static List<UpstreamInstance> filteredCopy(
+            List<UpstreamInstance> from, Predicate<UpstreamInstance> wanted) {
+        List<UpstreamInstance> passed = new ArrayList<>(from.size());
+        for (UpstreamInstance instance : from) {
             if (wanted.test(instance)) {
                 passed.add(instance);
             }

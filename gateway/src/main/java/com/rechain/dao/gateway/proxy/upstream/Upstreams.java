@@ -100,8 +100,8 @@ public class Upstreams {
     }
 
     private void update(Upstream upstream, List<InstanceAddress> addresses) {
-        Map<InstanceAddress, Instance> updated = new LinkedHashMap<>();
-        for (Instance known : upstream.instances()) {
+        Map<InstanceAddress, UpstreamInstance> updated = new LinkedHashMap<>();
+        for (UpstreamInstance known : upstream.instances()) {
             if (addresses.contains(known.address())) {
                 updated.put(known.address(), known);
             }
@@ -109,7 +109,10 @@ public class Upstreams {
         boolean joins = !upstream.instances().isEmpty();
         for (InstanceAddress address : addresses) {
             updated.computeIfAbsent(
-                    address, a -> new Instance(a, resilience, clock, upstream.usualTime(), joins));
+                    address,
+                    a ->
+                            new UpstreamInstance(
+                                    a, resilience, clock, upstream.warmResponseTime(), joins));
         }
         upstream.setInstances(List.copyOf(updated.values()));
     }

@@ -96,7 +96,7 @@ public final class Call {
         return known;
     }
 
-    public TraceStep step() {
+    public TraceStep span() {
         return step;
     }
 

@@ -44,7 +44,7 @@ public final class RequestHeaders {
         if (call.isMultiplexed()) {
             joinCookies(from, to);
         }
-        writeOwn(call, to, remaining);
+        writeGatewayHeaders(call, to, remaining);
     }
 
     // HTTP/2 may split cookies into several fields; HTTP/1.1 allows only one (RFC 9113, 8.2.3).
@@ -56,7 +56,7 @@ public final class RequestHeaders {
     }
 
     /** Writes only the gateway's own headers, for a response that other callers may get as well. */
-    public void writeOwn(Call call, MultiMap to, long remaining) {
+    public void writeGatewayHeaders(Call call, MultiMap to, long remaining) {
         writeForwarding(call, to);
         to.set(ID, call.requestId());
         to.set(TRACE, call.trace().traceparent());
@@ -64,7 +64,7 @@ public final class RequestHeaders {
     }
 
     /** The caller's IP address, taken from {@code X-Forwarded-For} behind a trusted proxy. */
-    public String caller(Call call) {
+    public String callerIpAddress(Call call) {
         return chainFromCaller(call, isFromProxy(call)).getFirst();
     }
 
@@ -86,6 +86,6 @@ public final class RequestHeaders {
     }
 
     private boolean isFromProxy(Call call) {
-        return proxies.trust(call.request().remoteAddress().hostAddress());
+        return proxies.isTrustedProxy(call.request().remoteAddress().hostAddress());
     }
 }

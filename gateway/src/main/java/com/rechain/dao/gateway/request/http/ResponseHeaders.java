@@ -39,7 +39,7 @@ public final class ResponseHeaders {
         if (isPersonal(call.request().headers(), to)) {
             addIfMissing(to, HttpHeaders.CACHE_CONTROL, NO_STORE);
         }
-        addOwn(call, to);
+        addPerRequest(call, to);
     }
 
     /** Adds the headers that are the same in every response. */
@@ -51,7 +51,7 @@ public final class ResponseHeaders {
     }
 
     /** Adds the headers that are specific to this request. */
-    public static void addOwn(Call call, MultiMap to) {
+    public static void addPerRequest(Call call, MultiMap to) {
         to.set(ID, call.requestId());
         if (call.isSecure()) {
             to.set(TRANSPORT, TWO_YEARS);

@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway.request.http;
 
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ public final class TrustedProxies {
     }
 
     /** Whether {@code ip} is the address of a trusted proxy. */
-    public boolean trust(String ip) {
+    public boolean isTrustedProxy(String ip) {
         if (blocks.isEmpty()) {
             return false;
         }
@@ -51,7 +51,7 @@ public final class TrustedProxies {
         List<String> chain = new ArrayList<>();
         for (String value : forwarded) {
             for (String address : value.split(",", -1)) {
-                chain.add(Networks.withoutPort(address.strip()));
+                chain.add(IpNetworks.withoutPort(address.strip()));
             }
         }
         chain.add(peer);
@@ -64,7 +64,7 @@ public final class TrustedProxies {
 
     private boolean isTrusted(String address) {
         try {
-            return trust(address);
+            return isTrustedProxy(address);
         } catch (IllegalArgumentException _) {
             return false;
         }

@@ -106,7 +106,7 @@ public class GatewayLifecycle {
         Duration warmUpTime =
                 config.http().tlsConfigurationName().isEmpty() ? warmUp.time() : Duration.ZERO;
         URI self = URI.create("http://127.0.0.1:" + gateway.port());
-        gateway.warmUp().start(self, warmUpTime, gateway.metrics()::forgetResponses);
+        gateway.warmUp().start(self, warmUpTime, gateway.metrics()::clearResponseTimers);
         LOG.infof("Gateway is listening on %s:%d", config.http().host(), gateway.port());
     }
 

@@ -1,22 +1,22 @@
 package com.rechain.dao.gateway.runtime.server;
 
 import com.github.benmanes.caffeine.cache.Ticker;
+import com.rechain.dao.gateway.admission.auth.AccessTokenCheck;
 import com.rechain.dao.gateway.admission.auth.KeyRefresh;
 import com.rechain.dao.gateway.admission.auth.PublishedKeys;
-import com.rechain.dao.gateway.admission.auth.TokenCheck;
 import com.rechain.dao.gateway.admission.auth.UserServiceSessions;
-import com.rechain.dao.gateway.admission.rate.Buckets;
+import com.rechain.dao.gateway.admission.rate.RateLimitBuckets;
 import com.rechain.dao.gateway.admission.rate.RateLimiter;
 import com.rechain.dao.gateway.channel.ChannelListener;
-import com.rechain.dao.gateway.channel.Subscriber;
+import com.rechain.dao.gateway.channel.ChannelSubscriber;
 import com.rechain.dao.gateway.content.cache.MicroCache;
 import com.rechain.dao.gateway.content.cache.purge.PurgeListener;
-import com.rechain.dao.gateway.content.page.Pages;
-import com.rechain.dao.gateway.content.page.memory.Changes;
-import com.rechain.dao.gateway.content.page.memory.LeaseHolder;
+import com.rechain.dao.gateway.content.page.PageAssembler;
+import com.rechain.dao.gateway.content.page.memory.CacheLeaseSubscriber;
+import com.rechain.dao.gateway.content.page.memory.PageInvalidations;
 import com.rechain.dao.gateway.content.site.GatewayPages;
 import com.rechain.dao.gateway.content.site.NewRelicAgent;
-import com.rechain.dao.gateway.content.site.SafeApp;
+import com.rechain.dao.gateway.content.site.SafeWalletEmbedding;
 import com.rechain.dao.gateway.content.site.WebApp;
 import com.rechain.dao.gateway.proxy.forward.Forwarder;
 import com.rechain.dao.gateway.proxy.health.HealthPage;
@@ -63,16 +63,16 @@ public final class Gateway {
     private final RequestHeaders headers;
     private final PublishedKeys keys = new PublishedKeys();
     private final EndedSessions endedSessions;
-    private final TokenCheck tokens;
-    private final Buckets buckets;
+    private final AccessTokenCheck tokens;
+    private final RateLimitBuckets buckets;
     private final RateLimiter limiter;
     private final GatewayMetrics metrics;
     private final Tracing tracing;
     private final MicroCache cache;
-    private final Changes changes = new Changes(System::nanoTime);
-    private final Pages appPages;
+    private final PageInvalidations changes = new PageInvalidations(System::nanoTime);
+    private final PageAssembler appPages;
     private final @Nullable Redis redis;
-    private final Draining draining = new Draining();
+    private final ShutdownDrain draining = new ShutdownDrain();
     private final WarmUp warmUp = new WarmUp();
     private final ConnectionLimit connections;
     private final Consumer<HttpServerOptions> tls;
@@ -104,14 +104,16 @@ public final class Gateway {
         this.headers = new RequestHeaders(new TrustedProxies(proxies));
         this.endedSessions = new EndedSessions(new UserServiceSessions(upstreams, config.auth()));
         this.tokens =
-                new TokenCheck(keys, endedSessions::contains, config.auth(), Clock.systemUTC());
-        this.buckets = new Buckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
+                new AccessTokenCheck(
+                        keys, endedSessions::contains, config.auth(), Clock.systemUTC());
+        this.buckets =
+                new RateLimitBuckets(config.rateLimits(), Ticker.systemTicker(), this::shareCount);
         this.limiter = new RateLimiter(buckets, config.rateLimits(), headers, registry);
         this.metrics = new GatewayMetrics(registry, upstreams);
         this.tracing = tracing;
         this.cache = new MicroCache(config.cache(), routes.routes(), registry);
-        this.appPages = new Pages(routes, changes, config.cache(), registry);
-        endedSessions.observeMembers(changes.members()::listed);
+        this.appPages = new PageAssembler(routes, changes, config.cache(), registry);
+        endedSessions.observeMembers(changes.members()::applyPolled);
         this.redis = redis;
         this.connections = new ConnectionLimit(config.http().maxConnections());
         metrics.watchCallers(connections::openCount, draining::inFlight, tokens::activeUsers);
@@ -120,7 +122,8 @@ public final class Gateway {
         pagesOutsideApp.put(
                 BrowserReportPage.PATH,
                 new BrowserReportPage(headers, registry, routes, WebApp.pages()));
-        WebApp site = config.safeApp().origin().map(SafeApp::new).map(app::with).orElse(app);
+        WebApp site =
+                config.safeApp().origin().map(SafeWalletEmbedding::new).map(app::with).orElse(app);
         this.pages =
                 new GatewayPages(
                         pagesOutsideApp,
@@ -133,7 +136,7 @@ public final class Gateway {
         DeploymentOptions instances = new DeploymentOptions().setInstances(eventLoops);
         return vertx.deployVerticle(this::backgroundTasks, new DeploymentOptions())
                 .onSuccess(deployments::add)
-                .compose(_ -> vertx.deployVerticle(() -> new FrontVerticle(this), instances))
+                .compose(_ -> vertx.deployVerticle(() -> new PublicServerVerticle(this), instances))
                 .onSuccess(deployments::add)
                 .mapEmpty();
     }
@@ -153,11 +156,11 @@ public final class Gateway {
     }
 
     /** The invalidations that outdate cached parts of pages. */
-    public Changes changes() {
+    public PageInvalidations changes() {
         return changes;
     }
 
-    public Draining draining() {
+    public ShutdownDrain draining() {
         return draining;
     }
 
@@ -186,7 +189,7 @@ public final class Gateway {
         return pages;
     }
 
-    Pages appPages() {
+    PageAssembler pageAssembler() {
         return appPages;
     }
 
@@ -198,7 +201,7 @@ public final class Gateway {
         return headers;
     }
 
-    TokenCheck tokens() {
+    AccessTokenCheck tokens() {
         return tokens;
     }
 
@@ -245,7 +248,7 @@ public final class Gateway {
 
     /** Publishes a request count. A lost message only allows a few extra requests. */
     private void shareCount(String message) {
-        publish(Buckets.CHANNEL, message);
+        publish(RateLimitBuckets.CHANNEL, message);
     }
 
     private void publish(String channel, String message) {
@@ -258,9 +261,9 @@ public final class Gateway {
         KeyRefresh refresh = new KeyRefresh(vertx, upstreams, keys, config.auth());
         ReadinessChecks readiness = new ReadinessChecks(vertx, upstreams, config.health());
         PurgeListener purges = new PurgeListener(vertx, config.cache().purgePause(), cache);
-        List<Subscriber> subscribers = new ArrayList<>(List.of(purges, buckets));
+        List<ChannelSubscriber> subscribers = new ArrayList<>(List.of(purges, buckets));
         if (config.cache().enabled()) {
-            subscribers.addAll(new LeaseHolder(changes, this::publish).subscribers());
+            subscribers.addAll(new CacheLeaseSubscriber(changes, this::publish).subscribers());
         }
         ChannelListener channels =
                 redis == null ? null : new ChannelListener(vertx, redis, subscribers);

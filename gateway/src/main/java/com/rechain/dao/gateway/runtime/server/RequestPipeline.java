@@ -2,7 +2,7 @@ package com.rechain.dao.gateway.runtime.server;
 
 import com.rechain.dao.gateway.GatewayProblem;
 import com.rechain.dao.gateway.admission.auth.AuthVerdict;
-import com.rechain.dao.gateway.content.page.Pages;
+import com.rechain.dao.gateway.content.page.PageAssembler;
 import com.rechain.dao.gateway.proxy.forward.Forwarder;
 import com.rechain.dao.gateway.request.http.Call;
 import com.rechain.dao.gateway.request.http.GatewayResponses;
@@ -79,8 +79,8 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
 
     private void respond(Call call, Route route, @Nullable VerifiedToken token) {
         Runnable forward =
-                Pages.isPage(route)
-                        ? () -> gateway.appPages().respond(call, route, token, forwarder)
+                PageAssembler.isPage(route)
+                        ? () -> gateway.pageAssembler().respond(call, route, token, forwarder)
                         : () -> gateway.cache().respond(call, route, forwarder);
         gateway.limiter().admit(call, route, token, forward);
     }
@@ -120,6 +120,6 @@ final class RequestPipeline implements Handler<HttpServerRequest> {
         String template = route == null ? null : route.template();
         String uri = template == null ? gateway.pages().template(call.request()) : template;
         gateway.metrics().recordResponse(uri, method, status, nanos);
-        call.step().endRequest(PublicRoutes.nameOf(method), template, status);
+        call.span().endRequest(PublicRoutes.nameOf(method), template, status);
     }
 }

@@ -216,7 +216,7 @@ class RateLimiterIT {
                         builder.set("deadline.answer", "PT2M")
                                 .set("rate-limits.longest-wait", "PT2M"));
         service.respondWith(request -> request.response().setStatusCode(400).end());
-        for (int i = 0; i < StoredBallots.MANY_REFUSALS; i++) {
+        for (int i = 0; i < FirstBallotTracker.MANY_REFUSALS; i++) {
             assertThat(vote(gateway, "p" + i)).isEqualTo(400);
         }
         Queue<HttpServerRequest> held = new ConcurrentLinkedQueue<>();

@@ -22,7 +22,7 @@ class RefusedSignaturesIT {
                 if (request.path().contains("forged")) {
                     request.response()
                             .setStatusCode(403)
-                            .putHeader(RefusedSignatures.HEADER, "true")
+                            .putHeader(RefusedSignatureLimit.HEADER, "true")
                             .end();
                 } else if (!request.path().contains("slow")) {
                     request.response()

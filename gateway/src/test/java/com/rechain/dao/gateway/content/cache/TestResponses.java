@@ -17,6 +17,6 @@ final class TestResponses {
 
     static CachedResponse stored(long purgesBefore, String... tags) {
         return new CachedResponse(
-                content("x", tags), new Freshness(0, 1_000, 1_000, 1_000), 0, purgesBefore);
+                content("x", tags), new ResponseLifetime(0, 1_000, 1_000, 1_000), 0, purgesBefore);
     }
 }

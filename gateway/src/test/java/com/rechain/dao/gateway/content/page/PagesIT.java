@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.rechain.dao.gateway.support.GatewayUnderTest;
 import com.rechain.dao.gateway.support.ScriptedService;
 import com.rechain.dao.gateway.support.Tokens;
-import com.rechain.dao.platform.lease.PartMark;
+import com.rechain.dao.platform.lease.PagePartCacheRules;
 import io.vertx.core.http.HttpServerRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -65,7 +65,7 @@ class PagesIT {
                         "{\"overview\":{\"membership\":null},\"proposal\":%s,\"comments\":{\"items\":[]},\"people\":{\"items\":[{\"id\":\"%s\"}]},\"missing\":[]}",
                         answers.get(PROPOSAL), ADA);
         assertThat(page.headers().firstValue("Cache-Control")).hasValue("private, no-cache");
-        assertThat(page.headers().firstValue(PartMark.HEADER)).isEmpty();
+        assertThat(page.headers().firstValue(PagePartCacheRules.HEADER)).isEmpty();
         assertThat(service.received())
                 .hasSize(4)
                 .allMatch(part -> token.equals(part.header("Authorization")))
@@ -144,9 +144,9 @@ class PagesIT {
 
     @Test
     void aCallerCannotAskForAPart() throws Exception {
-        gateway.get(PROPOSAL, "Authorization", token, PartMark.HEADER, "true");
+        gateway.get(PROPOSAL, "Authorization", token, PagePartCacheRules.HEADER, "true");
 
-        assertThat(service.received().getFirst().header(PartMark.HEADER)).isNull();
+        assertThat(service.received().getFirst().header(PagePartCacheRules.HEADER)).isNull();
     }
 
     private void answer(HttpServerRequest request) {
@@ -154,7 +154,7 @@ class PagesIT {
         if (body == null) {
             request.response().setStatusCode(404).end("nothing at " + request.uri());
         } else if (!body.equals(SILENT)) {
-            request.response().putHeader(PartMark.HEADER, "anyone 60000 true").end(body);
+            request.response().putHeader(PagePartCacheRules.HEADER, "anyone 60000 true").end(body);
         }
     }
 }

@@ -80,7 +80,8 @@ class SafeAppIT {
                 ORIGIN + " " + ORIGIN
             })
     void anythingButOneOriginIsRefused(String origin) {
-        assertThatThrownBy(() -> new SafeApp(origin)).hasMessageContaining("safe-app.origin");
+        assertThatThrownBy(() -> new SafeWalletEmbedding(origin))
+                .hasMessageContaining("safe-app.origin");
     }
 
     private static String cookieFor(String sent) throws Exception {

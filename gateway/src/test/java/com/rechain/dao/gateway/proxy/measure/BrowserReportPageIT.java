@@ -122,7 +122,7 @@ class BrowserReportPageIT {
 
     @Test
     void anAddressThatSendsTooManyHasToWait() throws Exception {
-        for (int i = 0; i < ReportLimit.PER_MINUTE; i++) {
+        for (int i = 0; i < BrowserReportLimit.PER_MINUTE; i++) {
             assertThat(post("{}", "X-Forwarded-For", "192.0.2.1").statusCode()).isEqualTo(204);
         }
 

@@ -44,7 +44,7 @@ class UpstreamsTest {
     void aReadyInstanceIsUnusedAfterHalfAMinuteWithoutARequest() {
         addresses = List.of("10.0.0.1");
         upstreams.resolve();
-        Instance only = votes.instances().getFirst();
+        UpstreamInstance only = votes.instances().getFirst();
         now = Duration.ofSeconds(31).toNanos();
         assertThat(only.isUnused()).isFalse();
 
@@ -59,7 +59,7 @@ class UpstreamsTest {
     void theGatewayAsksNoInstanceThatIsStillStarting() {
         assertThat(votes.roundRobin(0)).isEmpty();
         upstreams.resolve();
-        List<Instance> all = votes.instances();
+        List<UpstreamInstance> all = votes.instances();
         assertThat(votes.roundRobin(1)).contains(all.get(1));
 
         all.getFirst().setReadiness(Readiness.READY);
@@ -83,7 +83,7 @@ class UpstreamsTest {
     @Test
     void remainingInstancesKeepTheirState() {
         upstreams.resolve();
-        Instance second = votes.instances().get(1);
+        UpstreamInstance second = votes.instances().get(1);
         second.setReadiness(Readiness.READY);
 
         addresses = List.of("10.0.0.2", "10.0.0.9");
@@ -115,7 +115,7 @@ class UpstreamsTest {
     @Test
     void anInstanceIsNotTriedTwice() {
         upstreams.resolve();
-        Set<Instance> tried = new HashSet<>(votes.instances().subList(0, 2));
+        Set<UpstreamInstance> tried = new HashSet<>(votes.instances().subList(0, 2));
 
         assertThat(chosen(tried)).isEqualTo("10.0.0.3");
     }
@@ -154,7 +154,7 @@ class UpstreamsTest {
         assertThat(votes.instances())
                 .extracting(i -> i.inFlight(Traffic.STREAM))
                 .containsExactly(3, 3);
-        Instance restarted = votes.instances().getFirst();
+        UpstreamInstance restarted = votes.instances().getFirst();
         for (int i = 0; i < 3; i++) {
             restarted.release(Traffic.STREAM);
         }
@@ -184,7 +184,7 @@ class UpstreamsTest {
         addresses = List.of("10.0.0.1");
         upstreams.resolve();
         chosen(Set.of());
-        Instance only = votes.instances().getFirst();
+        UpstreamInstance only = votes.instances().getFirst();
 
         only.record(ABANDONED);
         only.release(Traffic.PLAIN);
@@ -196,7 +196,7 @@ class UpstreamsTest {
     void anEjectedInstanceIsLeftOutForAWhile() {
         addresses = List.of("10.0.0.1", "10.0.0.2");
         upstreams.resolve();
-        Instance bad = votes.instances().getFirst();
+        UpstreamInstance bad = votes.instances().getFirst();
         bad.record(UNREACHABLE);
         bad.record(UNREACHABLE);
         assertThat(bad.record(UNREACHABLE)).isTrue();
@@ -215,7 +215,7 @@ class UpstreamsTest {
     void anEjectedInstanceIsUsedIfThereIsNoOther() {
         addresses = List.of("10.0.0.1");
         upstreams.resolve();
-        Instance only = votes.instances().getFirst();
+        UpstreamInstance only = votes.instances().getFirst();
         for (int i = 0; i < 3; i++) {
             only.record(UNREACHABLE);
         }
@@ -227,7 +227,7 @@ class UpstreamsTest {
     void anOpenCircuitBreakerStopsRequestsEvenToTheLastInstance() {
         addresses = List.of("10.0.0.1");
         upstreams.resolve();
-        Instance only = votes.instances().getFirst();
+        UpstreamInstance only = votes.instances().getFirst();
         for (int i = 0; i < 20; i++) {
             only.record(UNREACHABLE);
         }
@@ -239,7 +239,7 @@ class UpstreamsTest {
     void anInstanceThatBecomesReadyIsUsedAgain() {
         addresses = List.of("10.0.0.1");
         upstreams.resolve();
-        Instance only = votes.instances().getFirst();
+        UpstreamInstance only = votes.instances().getFirst();
         only.setReadiness(Readiness.SILENT);
         for (int i = 0; i < 3; i++) {
             only.record(UNREACHABLE);
@@ -258,7 +258,7 @@ class UpstreamsTest {
 
         addresses = List.of("10.0.0.1", "10.0.0.2", "10.0.0.3", "10.0.0.4");
         upstreams.resolve();
-        Instance joined = votes.instances().getLast();
+        UpstreamInstance joined = votes.instances().getLast();
         joined.setReadiness(Readiness.READY);
 
         assertThat(joined.address().host()).isEqualTo("10.0.0.4");
@@ -279,9 +279,9 @@ class UpstreamsTest {
         return votes.instances().stream().map(i -> i.address().host()).toList();
     }
 
-    private String chosen(Set<Instance> tried) {
+    private String chosen(Set<UpstreamInstance> tried) {
         return votes.choose(tried, Traffic.PLAIN, Priority.VOTE)
-                        instanceof Chosen(Instance instance)
+                        instanceof Chosen(UpstreamInstance instance)
                 ? instance.address().host()
                 : "none";
     }

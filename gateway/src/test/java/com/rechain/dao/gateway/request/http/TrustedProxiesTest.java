@@ -25,12 +25,12 @@ class TrustedProxiesTest {
         "::/0, 127.0.0.1, false"
     })
     void anAddressIsTrustedWithinItsBlock(String block, String ip, boolean trusted) {
-        assertThat(new TrustedProxies(List.of(block)).trust(ip)).isEqualTo(trusted);
+        assertThat(new TrustedProxies(List.of(block)).isTrustedProxy(ip)).isEqualTo(trusted);
     }
 
     @Test
     void withoutEntriesNoAddressIsTrusted() {
-        assertThat(new TrustedProxies(List.of()).trust("127.0.0.1")).isFalse();
+        assertThat(new TrustedProxies(List.of()).isTrustedProxy("127.0.0.1")).isFalse();
     }
 
     @ParameterizedTest

@@ -48,6 +48,6 @@ class WarmUpIT {
     }
 
     private void start(Duration time) {
-        warmUp.start(gateway.uri("/"), time, gateway.gateway().metrics()::forgetResponses);
+        warmUp.start(gateway.uri("/"), time, gateway.gateway().metrics()::clearResponseTimers);
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.delivery.address;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
@@ -25,10 +25,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Authenticated
 @RunOnVirtualThread
 public class AddressResource {
-    private final Addresses addresses;
+    private final DownloadUrls addresses;
     private final CurrentCaller caller;
 
-    AddressResource(Addresses addresses, CurrentCaller caller) {
+    AddressResource(DownloadUrls addresses, CurrentCaller caller) {
         this.addresses = addresses;
         this.caller = caller;
     }
@@ -50,8 +50,8 @@ public class AddressResource {
                             schema = @Schema(implementation = AddressesView.class)))
     @Problems("membership-unknown")
     public Response addresses(@NotNull @Valid AddressesRequest request) {
-        return Response.ok(addresses.of(request.keys(), caller.require().userId()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+        return Response.ok(addresses.findUrls(request.keys(), caller.require().userId()))
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.delivery.serving;
 
-import com.rechain.dao.media.delivery.address.SignedAddresses;
+import com.rechain.dao.media.delivery.address.DownloadUrlSigner;
 import com.rechain.dao.media.storage.file.ReadableFile;
 import com.rechain.dao.media.storage.file.ReadableFiles;
 import com.rechain.dao.platform.openapi.Problems;
@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class FileResource {
     private final ReadableFiles files;
-    private final ServedFiles served;
-    private final SignedAddresses signed;
+    private final FileResponses served;
+    private final DownloadUrlSigner signed;
 
-    FileResource(ReadableFiles files, ServedFiles served, SignedAddresses signed) {
+    FileResource(ReadableFiles files, FileResponses served, DownloadUrlSigner signed) {
         this.files = files;
         this.served = served;
         this.signed = signed;
@@ -105,7 +105,7 @@ public class FileResource {
         }
         RequestedFile requested = parsed.get();
         Optional<String> signedCacheControl =
-                signed.remaining(requested.key(), until, signature)
+                signed.remainingLifetime(requested.key(), until, signature)
                         .map(left -> "private, max-age=" + left.toSeconds());
         return files.find(requested.key())
                 .flatMap(file ->
@@ -117,7 +117,7 @@ public class FileResource {
 
     /** Only public documents need no signature here; public pictures use {@code /images}. */
     private static Optional<String> publicCacheControl(ReadableFile file) {
-        return file.isOpen() && file.key().picture() == null
+        return file.isPublic() && file.key().picture() == null
                 ? Optional.of(ImageResource.CACHING)
                 : Optional.empty();
     }

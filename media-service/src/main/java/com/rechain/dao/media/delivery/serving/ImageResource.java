@@ -30,9 +30,9 @@ public class ImageResource {
     static final String CACHING = "public, max-age=31536000, s-maxage=86400, immutable";
 
     private final ReadableFiles files;
-    private final ServedFiles served;
+    private final FileResponses served;
 
-    ImageResource(ReadableFiles files, ServedFiles served) {
+    ImageResource(ReadableFiles files, FileResponses served) {
         this.files = files;
         this.served = served;
     }
@@ -67,7 +67,7 @@ public class ImageResource {
                 .filter(requested -> requested.key().picture() != null)
                 .flatMap(requested ->
                         files.find(requested.key())
-                                .filter(ReadableFile::isOpen)
+                                .filter(ReadableFile::isPublic)
                                 .map(file -> served.of(requested, file, CACHING, request)))
                 .orElseGet(NoSuchFile::response);
     }

@@ -1,6 +1,6 @@
 /**
  * The content of files in the storage. Content is written before the file's row. Until the row
- * exists, {@link com.rechain.dao.media.storage.content.DiscardedContents} has it scheduled for
+ * exists, {@link com.rechain.dao.media.storage.content.ContentDeletionQueue} has it scheduled for
  * deletion, so that a crash leaves nothing behind.
  */
 @NullMarked

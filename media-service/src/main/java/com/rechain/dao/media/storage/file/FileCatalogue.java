@@ -1,7 +1,7 @@
 package com.rechain.dao.media.storage.file;
 
 import com.rechain.dao.media.MediaConfig;
-import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.media.storage.content.ContentDeletionQueue;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class FileCatalogue {
     private final Primary primary;
-    private final Quotas quotas;
-    private final DiscardedContents discarded;
+    private final StorageQuotas quotas;
+    private final ContentDeletionQueue discarded;
     private final MediaConfig config;
     private final Clock clock;
 
     FileCatalogue(
             Primary primary,
-            Quotas quotas,
-            DiscardedContents discarded,
+            StorageQuotas quotas,
+            ContentDeletionQueue discarded,
             MediaConfig config,
             Clock clock) {
         this.primary = primary;
@@ -66,7 +66,7 @@ public class FileCatalogue {
             throws SQLException {
         lock(connection, file);
         if (!FileRows.add(connection, file, nextCheck())) {
-            keep(connection, file.key().hash(), uploaderId);
+            renewRetention(connection, file.key().hash(), uploaderId);
             return new AddFileOutcome.Present(
                     FileRows.find(connection, file.key().hash()).orElseThrow());
         }
@@ -76,7 +76,7 @@ public class FileCatalogue {
             FileRows.remove(connection, file.id());
             return new AddFileOutcome.Exceeded(exceeded.get());
         }
-        discarded.keep(file.id());
+        discarded.cancelDeletion(file.id());
         return new AddFileOutcome.Added();
     }
 
@@ -84,16 +84,16 @@ public class FileCatalogue {
      * Renews the retention of a file that was uploaded again. Returns false if the file has been
      * deleted meanwhile.
      */
-    public boolean keep(String hash, UUID newUploaderId) {
-        return primary.call(connection -> keep(connection, hash, newUploaderId));
+    public boolean renewRetention(String hash, UUID newUploaderId) {
+        return primary.call(connection -> renewRetention(connection, hash, newUploaderId));
     }
 
-    private boolean keep(Connection connection, String hash, UUID newUploaderId)
+    private boolean renewRetention(Connection connection, String hash, UUID newUploaderId)
             throws SQLException {
         Instant checkAt = nextCheck();
         // Protects it for two usage checks, which is when an unused file is deleted.
         Instant sharedUntil = checkAt.plus(config.unused().pause());
-        return FileRows.keep(connection, hash, newUploaderId, checkAt, sharedUntil);
+        return FileRows.renewRetention(connection, hash, newUploaderId, checkAt, sharedUntil);
     }
 
     /**
@@ -158,16 +158,16 @@ public class FileCatalogue {
      */
     public void anonymizeUploader(UUID personId) {
         primary.call(connection -> {
-            for (MediaFile picture : FileRows.ofProfile(connection, personId)) {
+            for (MediaFile picture : FileRows.findProfilePictures(connection, personId)) {
                 delete(connection, picture, () -> true);
             }
-            return FileRows.forget(connection, personId, clock.instant());
+            return FileRows.anonymizeUploader(connection, personId, clock.instant());
         });
     }
 
     private void changeState(
             UUID spaceId, Collection<String> hashes, FileState from, FileState to) {
-        primary.call(connection -> FileRows.change(connection, spaceId, hashes, from, to));
+        primary.call(connection -> FileRows.changeState(connection, spaceId, hashes, from, to));
     }
 
     private void lock(Connection connection, MediaFile file) throws SQLException {

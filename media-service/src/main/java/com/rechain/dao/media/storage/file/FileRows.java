@@ -26,7 +26,7 @@ final class FileRows {
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
     // Resets the usage check of a re-uploaded file, which is likely to be used soon.
-    private static final String KEEP =
+    private static final String RENEW_RETENTION =
             """
             UPDATE file SET check_at = ?, unused_since = NULL, shared_until = IF(uploader_id <=> ?, shared_until, ?)
             WHERE hash = ? AND state <> 'REMOVED'\
@@ -43,7 +43,7 @@ final class FileRows {
 
     // Sets unused_since, so that a closed account's unused files are deleted at the first check
     // instead of the second, unless another user has uploaded them too.
-    private static final String FORGET =
+    private static final String ANONYMIZE_UPLOADER =
             """
             UPDATE file SET uploader_id = NULL, name = IF(width IS NULL, name, ''),
                 unused_since = IF(state = 'REMOVED' OR shared_until > ?, unused_since, ?),
@@ -96,10 +96,11 @@ final class FileRows {
      * @param sharedUntil if the sender is not the original uploader, the time until which that
      *     uploader cannot delete the file
      */
-    static boolean keep(
+    static boolean renewRetention(
             Connection connection, String hash, UUID senderId, Instant checkAt, Instant sharedUntil)
             throws SQLException {
-        return Sql.of(KEEP).with(checkAt, senderId, sharedUntil, hash).update(connection) > 0;
+        return Sql.of(RENEW_RETENTION).with(checkAt, senderId, sharedUntil, hash).update(connection)
+                > 0;
     }
 
     /** Locks a file's row; returns whether another user's recent upload protects it. */
@@ -127,7 +128,8 @@ final class FileRows {
     }
 
     /** A user's profile pictures, except those removed by a moderator. */
-    static List<MediaFile> ofProfile(Connection connection, UUID personId) throws SQLException {
+    static List<MediaFile> findProfilePictures(Connection connection, UUID personId)
+            throws SQLException {
         return Sql.of(SELECT)
                 .where("uploader_id = ?", personId)
                 .where("space_id IS NULL")
@@ -136,11 +138,12 @@ final class FileRows {
     }
 
     /** Removes a user's id from their files, and schedules the check for unused ones. */
-    static int forget(Connection connection, UUID personId, Instant now) throws SQLException {
-        return Sql.of(FORGET).with(now, now, now, now, personId).update(connection);
+    static int anonymizeUploader(Connection connection, UUID personId, Instant now)
+            throws SQLException {
+        return Sql.of(ANONYMIZE_UPLOADER).with(now, now, now, now, personId).update(connection);
     }
 
-    static int change(
+    static int changeState(
             Connection connection,
             UUID spaceId,
             Collection<String> hashes,

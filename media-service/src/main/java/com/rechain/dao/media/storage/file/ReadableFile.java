@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id names its content in the storage
  * @param spaceId null for a profile picture
- * @param isOpen whether anyone with its URL may read it
+ * @param isPublic whether anyone with its URL may read it
  */
 public record ReadableFile(
-        UUID id, FileKey key, @Nullable UUID spaceId, String name, boolean isOpen) {}
+        UUID id, FileKey key, @Nullable UUID spaceId, String name, boolean isPublic) {}

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class SpaceAccess {
     private final UserServiceClient users;
-    private final Spaces spaces;
+    private final KnownSpaceRows spaces;
 
-    SpaceAccess(UserServiceClient users, Spaces spaces) {
+    SpaceAccess(UserServiceClient users, KnownSpaceRows spaces) {
         this.users = users;
         this.spaces = spaces;
     }

@@ -1,7 +1,7 @@
 package com.rechain.dao.media.upkeep.intake;
 
 import com.rechain.dao.media.storage.space.KnownSpace;
-import com.rechain.dao.media.storage.space.Spaces;
+import com.rechain.dao.media.storage.space.KnownSpaceRows;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class SpaceEventHandler implements EventHandler {
-    private final Spaces spaces;
+    private final KnownSpaceRows spaces;
     private final EventPayloads payloads;
 
-    SpaceEventHandler(Spaces spaces, EventPayloads payloads) {
+    SpaceEventHandler(KnownSpaceRows spaces, EventPayloads payloads) {
         this.spaces = spaces;
         this.payloads = payloads;
     }

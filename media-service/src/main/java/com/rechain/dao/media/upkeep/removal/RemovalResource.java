@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 public class RemovalResource {
-    private final Removals removals;
+    private final FileRemovalService removals;
     private final CurrentCaller caller;
 
-    RemovalResource(Removals removals, CurrentCaller caller) {
+    RemovalResource(FileRemovalService removals, CurrentCaller caller) {
         this.removals = removals;
         this.caller = caller;
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.media.upkeep.unused;
 
-import com.rechain.dao.media.storage.content.DiscardedContents;
+import com.rechain.dao.media.storage.content.ContentDeletionQueue;
 import com.rechain.dao.media.storage.store.StoreException;
 import com.rechain.dao.media.upload.PartialUploads;
 import com.rechain.dao.platform.background.schedule.DueWork;
@@ -18,10 +18,13 @@ public class CleaningScheduler {
     private final DueWork work;
     private final UnusedFiles unused;
     private final PartialUploads uploads;
-    private final DiscardedContents discarded;
+    private final ContentDeletionQueue discarded;
 
     CleaningScheduler(
-            UnusedFiles unused, PartialUploads uploads, DiscardedContents discarded, DueWork work) {
+            UnusedFiles unused,
+            PartialUploads uploads,
+            ContentDeletionQueue discarded,
+            DueWork work) {
         this.work = work;
         this.unused = unused;
         this.uploads = uploads;

@@ -23,7 +23,7 @@ class DiscardedContentsIT {
     private static final Path FILES =
             Path.of(System.getProperty("java.io.tmpdir"), "rechain-dao-files", "files");
 
-    @Inject DiscardedContents discarded;
+    @Inject ContentDeletionQueue discarded;
     @Inject ContentStore contents;
     @Inject FileStore store;
     @Inject Primary primary;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Uploads to the same space wait for each other. */
 @QuarkusTest
 class QuotasIT {
-    @Inject Quotas quotas;
+    @Inject StorageQuotas quotas;
     @Inject Primary primary;
 
     @Test

@@ -128,7 +128,7 @@ class RemovalIT {
     @Test
     void operatorsRemoveAllFilesButNotTheirPrograms() {
         UUID operator = UUID.randomUUID();
-        users.appoint(operator);
+        users.appointOperator(operator);
         String portrait = member.keyOf(null, "a.png", picture);
 
         given().auth()

@@ -1,8 +1,8 @@
 package com.rechain.dao.notification.facts.backfill;
 
-import com.rechain.dao.notification.facts.copy.EarlierProposal;
+import com.rechain.dao.notification.facts.copy.BackfilledProposal;
 import com.rechain.dao.notification.facts.copy.Installation;
-import com.rechain.dao.notification.facts.copy.Installation.VotesRead;
+import com.rechain.dao.notification.facts.copy.Installation.VoteImportProgress;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
@@ -52,7 +52,7 @@ public class ProposalBackfill {
      * @return whether more pages remain
      */
     boolean importNextPage() {
-        VotesRead read = installation.votesRead();
+        VoteImportProgress read = installation.voteImportProgress();
         if (read.complete()) {
             return false;
         }
@@ -62,16 +62,16 @@ public class ProposalBackfill {
                 .run(() -> {
                     proposals.add(toEarlierProposal(page));
                     if (!page.isEmpty()) {
-                        installation.advanceVotes(page.getLast().proposalId());
+                        installation.advanceVoteImport(page.getLast().proposalId());
                     }
                     if (!more) {
-                        installation.finishVotes();
+                        installation.finishVoteImport();
                     }
                 });
         return more;
     }
 
-    private List<EarlierProposal> toEarlierProposal(List<VoteResponse> found) {
+    private List<BackfilledProposal> toEarlierProposal(List<VoteResponse> found) {
         Instant installedAt = installation.instant();
         return found.stream().map(vote -> toEarlierProposal(vote, installedAt)).toList();
     }
@@ -80,7 +80,7 @@ public class ProposalBackfill {
      * The proposal as it was when this service was installed; later changes arrive as events. A
      * reminder that was due before the installation is skipped.
      */
-    static EarlierProposal toEarlierProposal(VoteResponse vote, Instant installedAt) {
+    static BackfilledProposal toEarlierProposal(VoteResponse vote, Instant installedAt) {
         boolean over =
                 isBefore(vote.concludedAt(), installedAt)
                         || isBefore(vote.canceledAt(), installedAt);
@@ -106,7 +106,7 @@ public class ProposalBackfill {
                 proposal.kind().sends(VoteMessage.REMINDER)
                         && phase == VotePhase.OPEN
                         && !isBefore(remindAt, installedAt);
-        return new EarlierProposal(proposal, reminds ? remindAt : null);
+        return new BackfilledProposal(proposal, reminds ? remindAt : null);
     }
 
     private static boolean isBefore(@Nullable Instant instant, Instant other) {

@@ -28,7 +28,7 @@ public class Delegations {
             "DELETE FROM delegation WHERE space_id = ? AND delegator_id = ? AND scope = ?";
     private static final String FIND_ALL =
             "SELECT delegate_id FROM delegation WHERE space_id = ? AND delegator_id = ?";
-    private static final String AMONG =
+    private static final String FIND_IN_SPACES =
             "SELECT space_id, delegator_id, delegate_id FROM delegation WHERE space_id IN ";
     private static final String REMOVE_FROM =
             "DELETE FROM delegation WHERE space_id = ? AND delegator_id = ?";
@@ -48,20 +48,20 @@ public class Delegations {
     public record Delegation(UUID delegatorId, String scope, UUID delegateId) {}
 
     /** A delegation in a space, for any scope. */
-    public record Edge(UUID spaceId, UUID delegatorId, UUID delegateId) {}
+    public record DelegationEdge(UUID spaceId, UUID delegatorId, UUID delegateId) {}
 
     /** Looks up which of these (one or more) delegations exist. May return others too. */
-    public List<Edge> among(List<Edge> edges) {
-        Object[] spaces = edges.stream().map(Edge::spaceId).distinct().toArray();
-        Object[] delegators = edges.stream().map(Edge::delegatorId).distinct().toArray();
+    public List<DelegationEdge> findExisting(List<DelegationEdge> edges) {
+        Object[] spaces = edges.stream().map(DelegationEdge::spaceId).distinct().toArray();
+        Object[] delegators = edges.stream().map(DelegationEdge::delegatorId).distinct().toArray();
         return primary.call(connection ->
-                Sql.of(AMONG)
+                Sql.of(FIND_IN_SPACES)
                         .add(Sql.marks(spaces.length), spaces)
                         .add(" AND delegator_id IN " + Sql.marks(delegators.length), delegators)
                         .list(
                                 connection,
                                 row ->
-                                        new Edge(
+                                        new DelegationEdge(
                                                 Columns.id(row, 1),
                                                 Columns.id(row, 2),
                                                 Columns.id(row, 3))));
@@ -98,7 +98,7 @@ public class Delegations {
      *
      * @return the member's former delegates
      */
-    public Set<UUID> end(UUID spaceId, UUID memberId) {
+    public Set<UUID> removeAllOf(UUID spaceId, UUID memberId) {
         return primary.call(connection -> {
             Set<UUID> delegates = find(connection, FIND_ALL, spaceId, memberId);
             Sql.of(REMOVE_FROM).with(spaceId, memberId).update(connection);

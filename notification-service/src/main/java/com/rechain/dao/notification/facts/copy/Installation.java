@@ -37,7 +37,7 @@ public class Installation {
      * @param until the id of the last imported vote; null before the first page
      * @param complete whether all of them are imported
      */
-    public record VotesRead(@Nullable UUID until, boolean complete) {}
+    public record VoteImportProgress(@Nullable UUID until, boolean complete) {}
 
     public Instant instant() {
         Instant since = installedAt;
@@ -52,24 +52,24 @@ public class Installation {
         return !instant.isBefore(instant());
     }
 
-    public VotesRead votesRead() {
+    public VoteImportProgress voteImportProgress() {
         return primary.call(connection ->
                         Sql.of(READ_UNTIL)
                                 .first(
                                         connection,
                                         row ->
-                                                new VotesRead(
+                                                new VoteImportProgress(
                                                         Columns.idOrNull(row, 1),
                                                         row.getBoolean(2))))
                 .orElseThrow();
     }
 
     /** Records that the votes are imported up to the id {@code last}. */
-    public void advanceVotes(UUID last) {
+    public void advanceVoteImport(UUID last) {
         primary.call(Sql.of(ADVANCE).with(last, last)::update);
     }
 
-    public void finishVotes() {
+    public void finishVoteImport() {
         primary.call(Sql.of(FINISH)::update);
     }
 

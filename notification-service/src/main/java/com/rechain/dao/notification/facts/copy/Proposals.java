@@ -85,13 +85,13 @@ public class Proposals {
     }
 
     /** Adds proposals that are older than this service. Known proposals stay as they are. */
-    public void add(List<EarlierProposal> proposals) {
+    public void add(List<BackfilledProposal> proposals) {
         if (proposals.isEmpty()) {
             return;
         }
         Sql insert = Sql.of(ADD_EARLIER);
         String separator = "";
-        for (EarlierProposal earlier : proposals) {
+        for (BackfilledProposal earlier : proposals) {
             KnownProposal one = earlier.proposal();
             insert.add(separator)
                     .add(EARLIER_VALUES, one.id(), one.spaceId(), one.authorId(), one.number())
@@ -170,13 +170,13 @@ public class Proposals {
     /** Whether this service knows the proposal. Must not be called in a transaction. */
     public boolean isStored(UUID id) {
         if (stored.getIfPresent(id) == null && find(id).isPresent()) {
-            noteStored(id);
+            cacheAsStored(id);
         }
         return stored.getIfPresent(id) != null;
     }
 
     /** Caches that the proposal is stored. Call this only after the commit. */
-    public void noteStored(UUID id) {
+    public void cacheAsStored(UUID id) {
         stored.put(id, true);
     }
 

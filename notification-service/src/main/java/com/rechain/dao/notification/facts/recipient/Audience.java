@@ -12,11 +12,13 @@ public interface Audience {
     RecipientPage all(KnownProposal proposal, @Nullable UUID after, int limit);
 
     /** Eligible voters who have not voted and are not represented by a delegate's ballot. */
-    RecipientPage missing(KnownProposal proposal, @Nullable UUID after, int limit);
+    RecipientPage missingVoters(KnownProposal proposal, @Nullable UUID after, int limit);
 
-    /** Like {@link #missing}, but always fails with 404 or 409 until the electorate is frozen. */
+    /**
+     * Like {@link #missingVoters}, but always fails with 404 or 409 until the electorate is frozen.
+     */
     default RecipientPage missingOnceFrozen(
             KnownProposal proposal, @Nullable UUID after, int limit) {
-        return missing(proposal, after, limit);
+        return missingVoters(proposal, after, limit);
     }
 }

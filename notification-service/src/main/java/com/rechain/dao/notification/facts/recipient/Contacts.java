@@ -29,7 +29,7 @@ public class Contacts {
     }
 
     /** Returns the contacts by account id. Unknown accounts are left out. */
-    public Map<UUID, Contact> of(Collection<UUID> accountIds) {
+    public Map<UUID, Contact> findByAccount(Collection<UUID> accountIds) {
         Map<UUID, Contact> contacts = new HashMap<>();
         BulkCalls.of(accountIds, some -> users.contacts(new IdsRequest(some)).contacts())
                 .forEach(contact -> contacts.put(contact.id(), contact));

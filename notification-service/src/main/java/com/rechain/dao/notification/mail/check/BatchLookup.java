@@ -23,7 +23,7 @@ public final class BatchLookup<T> implements Supplier<T> {
         return new BatchLookup<>(lookup);
     }
 
-    public static <K, T> Function<K, T> byId(Function<K, T> lookup) {
+    public static <K, T> Function<K, T> oncePerKey(Function<K, T> lookup) {
         Map<K, Supplier<T>> lookups = new ConcurrentHashMap<>();
         return id -> lookups.computeIfAbsent(id, _ -> once(() -> lookup.apply(id))).get();
     }

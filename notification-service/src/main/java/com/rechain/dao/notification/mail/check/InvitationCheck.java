@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.mail.check;
 
-import com.rechain.dao.notification.facts.copy.KnownSpaceNames;
+import com.rechain.dao.notification.facts.copy.LastSeenSpaceNames;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InvitationMailReports;
@@ -35,14 +35,14 @@ public class InvitationCheck {
     private final Preferences preferences;
     private final UnsubscribedAddresses addresses;
     private final Notifications notifications;
-    private final KnownSpaceNames names;
+    private final LastSeenSpaceNames names;
     private final InvitationMailReports reports;
 
     InvitationCheck(
             Preferences preferences,
             UnsubscribedAddresses addresses,
             Notifications notifications,
-            KnownSpaceNames names,
+            LastSeenSpaceNames names,
             InvitationMailReports reports) {
         this.preferences = preferences;
         this.addresses = addresses;
@@ -58,7 +58,9 @@ public class InvitationCheck {
         names.renew(spaceId, accountId);
         notifications.notifyAccounts(invitation, List.of(accountId));
         ChannelTimings timings =
-                preferences.of(List.of(accountId)).of(accountId, invitation.kind(), spaceId);
+                preferences
+                        .of(List.of(accountId))
+                        .timingsFor(accountId, invitation.kind(), spaceId);
         UUID linkId = invitation.linkId();
         if (linkId != null && timings.mail() == Timing.NEVER) {
             reports.addUnsubscribed(linkId);
@@ -78,7 +80,7 @@ public class InvitationCheck {
             if (accountId == null) {
                 return unsubscribed.contains(reader.mailboxId()) ? Timing.NEVER : Timing.AT_ONCE;
             }
-            return chosen.of(accountId, NotificationKind.INVITED, reader.spaceId()).mail();
+            return chosen.timingsFor(accountId, NotificationKind.INVITED, reader.spaceId()).mail();
         };
     }
 
@@ -96,8 +98,8 @@ public class InvitationCheck {
                 notifyInvitee(
                         NotificationEvent.ofSpace(
                                         NotificationKind.INVITED, linkId, reader.spaceId())
-                                .by(reader.invitedBy())
-                                .because(mail.values().get("message"))
+                                .withActor(reader.invitedBy())
+                                .withReason(mail.values().get("message"))
                                 .withLink(linkId),
                         Objects.requireNonNull(reader.accountId()));
                 yield Optional.of("It goes into the daily summary");
@@ -119,7 +121,7 @@ public class InvitationCheck {
                 Set.copyOf(
                         BulkCalls.of(
                                 readers.stream().map(MailInvitee::mailboxId).toList(),
-                                addresses::among));
+                                addresses::filterUnsubscribed));
         for (MailInvitee reader : readers) {
             UUID accountId = reader.accountId();
             if (accountId != null && unsubscribed.contains(reader.mailboxId())) {

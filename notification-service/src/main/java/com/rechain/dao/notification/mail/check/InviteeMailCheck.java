@@ -3,7 +3,7 @@ package com.rechain.dao.notification.mail.check;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.recipient.Contacts;
-import com.rechain.dao.notification.facts.recipient.Electorates;
+import com.rechain.dao.notification.facts.recipient.ElectorateAudience;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class InviteeMailCheck {
-    private final Electorates electorates;
+    private final ElectorateAudience electorates;
     private final Contacts contacts;
     private final InvitationCheck invitations;
     private final Preferences preferences;
@@ -40,7 +40,7 @@ public class InviteeMailCheck {
     private final Clock clock;
 
     InviteeMailCheck(
-            Electorates electorates,
+            ElectorateAudience electorates,
             Contacts contacts,
             InvitationCheck invitations,
             Preferences preferences,
@@ -65,8 +65,8 @@ public class InviteeMailCheck {
             ChosenPreferences chosen) {}
 
     /** Returns a lookup of the content of each invitee mail; empty if it is not to be sent. */
-    public Function<ClaimedMail, Optional<InviteeNews>> newsOf(List<ClaimedMail> mails) {
-        Function<UUID, VoteFacts> votes = BatchLookup.byId(id -> facts(id, mails));
+    public Function<ClaimedMail, Optional<InviteeVoteNews>> newsOf(List<ClaimedMail> mails) {
+        Function<UUID, VoteFacts> votes = BatchLookup.oncePerKey(id -> facts(id, mails));
         return mail -> newsIfWanted(mail, votes.apply(proposalId(mail)));
     }
 
@@ -98,7 +98,7 @@ public class InviteeMailCheck {
                 preferences.of(readers));
     }
 
-    private Optional<InviteeNews> newsIfWanted(ClaimedMail mail, VoteFacts facts) {
+    private Optional<InviteeVoteNews> newsIfWanted(ClaimedMail mail, VoteFacts facts) {
         NotificationEvent news = InviteeMails.news(mail);
         InviteeContact person = facts.people().get(InviteeMails.invitationId(mail));
         if (person == null
@@ -110,10 +110,13 @@ public class InviteeMailCheck {
         MailInvitee invitee = Objects.requireNonNull(link.invitee());
         boolean isWanted =
                 facts.invitationTimings().apply(invitee) != Timing.NEVER
-                        && facts.chosen().of(reader.id(), news.kind(), news.spaceId()).mail()
+                        && facts.chosen()
+                                        .timingsFor(reader.id(), news.kind(), news.spaceId())
+                                        .mail()
                                 != Timing.NEVER;
         return isWanted
-                ? Optional.of(new InviteeNews(news, reader, path(link, proposalId(mail)), invitee))
+                ? Optional.of(
+                        new InviteeVoteNews(news, reader, path(link, proposalId(mail)), invitee))
                 : Optional.empty();
     }
 

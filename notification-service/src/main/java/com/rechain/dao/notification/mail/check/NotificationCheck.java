@@ -29,7 +29,7 @@ public class NotificationCheck {
      * @param all the notifications in one mail, the oldest first
      */
     public List<Notification> remaining(
-            List<Notification> all, Contact reader, PresentFacts facts) {
+            List<Notification> all, Contact reader, ValidityFacts facts) {
         List<Notification> remaining = new ArrayList<>();
         for (Notification stored : all) {
             Notification one = byMoreUrgentKind(stored, reader, facts);
@@ -38,7 +38,7 @@ public class NotificationCheck {
                 if (linkId != null) {
                     reports.addUnsubscribed(linkId);
                 }
-            } else if (new NotificationRules(one, reader, facts).isStillValid()) {
+            } else if (new NotificationValidity(one, reader, facts).isStillValid()) {
                 remaining.add(one);
             }
         }
@@ -47,20 +47,23 @@ public class NotificationCheck {
 
     /** A reply that mentions its reader is mailed as a mention, if that setting is more urgent. */
     private static Notification byMoreUrgentKind(
-            Notification one, Contact reader, PresentFacts facts) {
+            Notification one, Contact reader, ValidityFacts facts) {
         if (one.news().kind() != NotificationKind.REPLY) {
             return one;
         }
         Notification mention = one.withKind(NotificationKind.MENTION);
         boolean moreUrgent = timing(mention, facts).compareTo(timing(one, facts)) < 0;
-        return moreUrgent && new NotificationRules(mention, reader, facts).isMentioned()
+        return moreUrgent && new NotificationValidity(mention, reader, facts).isMentioned()
                 ? mention
                 : one;
     }
 
-    private static Timing timing(Notification one, PresentFacts facts) {
+    private static Timing timing(Notification one, ValidityFacts facts) {
         NotificationEvent news = one.news();
-        return facts.preferences().get().of(one.accountId(), news.kind(), news.spaceId()).mail();
+        return facts.preferences()
+                .get()
+                .timingsFor(one.accountId(), news.kind(), news.spaceId())
+                .mail();
     }
 
     /** Keeps one request to vote per proposal, and only each person's latest request to join. */
@@ -73,7 +76,7 @@ public class NotificationCheck {
             } else {
                 once.put(
                         news.kind() == NotificationKind.JOIN_REQUESTED
-                                ? PresentFacts.actor(one)
+                                ? ValidityFacts.actor(one)
                                 : one.id(),
                         one);
             }

@@ -70,16 +70,17 @@ class BallotMailComposer implements BatchComposer {
     }
 
     @Override
-    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
+    public Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> mails) {
         Supplier<Map<UUID, Contact>> voters =
                 BatchLookup.once(() ->
-                        contacts.of(mails.stream().map(BallotMailComposer::voterId).toList()));
-        Function<UUID, Vote> votes = BatchLookup.byId(id -> vote(id, mails));
+                        contacts.findByAccount(
+                                mails.stream().map(BallotMailComposer::voterId).toList()));
+        Function<UUID, Vote> votes = BatchLookup.oncePerKey(id -> vote(id, mails));
         return mail -> {
             Contact voter = voters.get().get(voterId(mail));
             String address = voter == null ? null : voter.address();
             if (voter == null || address == null) {
-                return new ComposeOutcome.Useless("The account has no confirmed address");
+                return new ComposeOutcome.NotToBeSent("The account has no confirmed address");
             }
             Vote vote = votes.apply(UUID.fromString(value(mail, "proposalId")));
             MailContent content = content(vote, voter, Instant.parse(value(mail, "castAt")));
@@ -134,7 +135,7 @@ class BallotMailComposer implements BatchComposer {
                         path == null
                                 ? List.of()
                                 : List.of(phrases.text(language, "news.personal")));
-        return MailContent.of(vote.space(), item).to(voter);
+        return MailContent.of(vote.space(), item).addressedTo(voter);
     }
 
     private static UUID voterId(ClaimedMail mail) {

@@ -10,5 +10,5 @@ public interface BatchComposer {
     String mailKind();
 
     /** Returns the function that writes each of these mails. */
-    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails);
+    Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> mails);
 }

@@ -8,5 +8,5 @@ public sealed interface ComposeOutcome {
     record Ready(RenderedMail rendered) implements ComposeOutcome {}
 
     /** The mail is dropped: it is outdated or unwanted, or there is no mail address. */
-    record Useless(String why) implements ComposeOutcome {}
+    record NotToBeSent(String why) implements ComposeOutcome {}
 }

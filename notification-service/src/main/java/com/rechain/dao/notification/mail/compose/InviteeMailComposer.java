@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.BatchLookup;
 import com.rechain.dao.notification.mail.check.InviteeMailCheck;
-import com.rechain.dao.notification.mail.check.InviteeNews;
+import com.rechain.dao.notification.mail.check.InviteeVoteNews;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.queue.InviteeMails;
@@ -56,8 +56,8 @@ class InviteeMailComposer implements BatchComposer {
     }
 
     @Override
-    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
-        Function<ClaimedMail, Optional<InviteeNews>> current = check.newsOf(mails);
+    public Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> mails) {
+        Function<ClaimedMail, Optional<InviteeVoteNews>> current = check.newsOf(mails);
         Supplier<MailFacts> known =
                 BatchLookup.once(
                         () -> facts.about(mails.stream().map(this::notification).toList()));
@@ -65,7 +65,7 @@ class InviteeMailComposer implements BatchComposer {
                 current.apply(mail)
                         .map(news -> write(notification(mail), news, known.get()))
                         .orElseGet(() ->
-                                new ComposeOutcome.Useless(
+                                new ComposeOutcome.NotToBeSent(
                                         "Its news is no longer true, or no longer wanted"));
     }
 
@@ -82,7 +82,7 @@ class InviteeMailComposer implements BatchComposer {
                 null);
     }
 
-    private ComposeOutcome write(Notification notification, InviteeNews news, MailFacts known) {
+    private ComposeOutcome write(Notification notification, InviteeVoteNews news, MailFacts known) {
         Language language = Language.of(news.reader().locale());
         Link button = buttons.withPath(news.path(), news.news(), language);
         Item item = items.write(notification, news.reader(), known, button, /* canVote= */ true);

@@ -1,8 +1,8 @@
 package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.BatchLookup;
-import com.rechain.dao.notification.mail.check.PresentFacts;
-import com.rechain.dao.notification.mail.check.PresentFactsReader;
+import com.rechain.dao.notification.mail.check.ValidityFacts;
+import com.rechain.dao.notification.mail.check.ValidityFactsReader;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
 import com.rechain.dao.notification.mail.render.MailFacts;
 import io.quarkus.arc.All;
@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class MailComposer {
     private final MailFactsReader facts;
-    private final PresentFactsReader present;
+    private final ValidityFactsReader present;
     private final NotificationMailComposer notifications;
     private final RequestedMailComposer requested;
     private final List<BatchComposer> composers;
 
     MailComposer(
             MailFactsReader facts,
-            PresentFactsReader present,
+            ValidityFactsReader present,
             NotificationMailComposer notifications,
             RequestedMailComposer requested,
             @All List<BatchComposer> composers) {
@@ -39,24 +39,24 @@ public class MailComposer {
      * Returns the function that composes each of these mails. Shared facts are loaded once for the
      * batch. If loading fails, the function throws for the mails that need those facts.
      */
-    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
+    public Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> mails) {
         Supplier<MailFacts> mailFacts =
                 BatchLookup.once(() ->
                         facts.read(
                                 mails.stream().filter(ClaimedMail::isAboutNotifications).toList()));
-        Supplier<PresentFacts> presentFacts =
+        Supplier<ValidityFacts> presentFacts =
                 BatchLookup.once(() ->
                         present.read(
                                 mailFacts.get().all(),
                                 mailFacts.get().proposals(),
                                 mailFacts.get().links()));
-        Function<ClaimedMail, ComposeOutcome> request = requested.writerOf(mails);
+        Function<ClaimedMail, ComposeOutcome> request = requested.composerFor(mails);
         Map<String, Function<ClaimedMail, ComposeOutcome>> writers = new HashMap<>();
         for (BatchComposer composer : composers) {
             String kind = composer.mailKind();
             writers.put(
                     kind,
-                    composer.writerOf(
+                    composer.composerFor(
                             mails.stream().filter(mail -> mail.kind().equals(kind)).toList()));
         }
         return mail ->

@@ -64,11 +64,11 @@ class MailFactsReader {
                                         Objects.requireNonNull(notification.mailId()))),
                 spaces.names(ids(batch, NotificationEvent::spaceId)),
                 proposals.find(ids(batch, NotificationEvent::proposalId)),
-                contacts.of(people),
+                contacts.findByAccount(people),
                 timeZones.timeZones(ids(batch, NotificationEvent::spaceId)),
                 contacts.links(ids(batch, NotificationEvent::linkId)),
-                BatchLookup.byId(results::find),
-                BatchLookup.byId(proposalId -> ballotPaths(proposalId, batch)));
+                BatchLookup.oncePerKey(results::find),
+                BatchLookup.oncePerKey(proposalId -> ballotPaths(proposalId, batch)));
     }
 
     /** Fetches all readers' ballot links in one call. A batch has at most 1,000 readers. */

@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.mail.compose;
 
 import com.rechain.dao.notification.mail.check.NotificationCheck;
-import com.rechain.dao.notification.mail.check.PresentFacts;
+import com.rechain.dao.notification.mail.check.ValidityFacts;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.queue.ClaimedMail;
@@ -53,18 +53,19 @@ class NotificationMailComposer {
         this.check = check;
     }
 
-    ComposeOutcome write(ClaimedMail mail, MailFacts facts, PresentFacts presentFacts) {
+    ComposeOutcome write(ClaimedMail mail, MailFacts facts, ValidityFacts presentFacts) {
         Contact reader = facts.person(mail.accountId());
         String address = reader == null ? null : reader.address();
         if (reader == null || address == null) {
-            return new ComposeOutcome.Useless("The account has no confirmed address");
+            return new ComposeOutcome.NotToBeSent("The account has no confirmed address");
         }
         List<Notification> current =
                 check.remaining(facts.in(mail), reader, presentFacts).stream()
                         .sorted(Comparator.comparingInt(one -> rank(one.news().kind())))
                         .toList();
         if (current.isEmpty()) {
-            return new ComposeOutcome.Useless("Its news is no longer true, or no longer wanted");
+            return new ComposeOutcome.NotToBeSent(
+                    "Its news is no longer true, or no longer wanted");
         }
         Language language = Language.of(reader.locale());
         Subscription subscription = new Subscription(reader.id(), onlyKind(current), language);
@@ -108,7 +109,7 @@ class NotificationMailComposer {
                             : item);
         }
         String subject = subject(items, current.size(), Language.of(reader.locale()));
-        return new MailContent(null, space, subject, items, null).to(reader);
+        return new MailContent(null, space, subject, items, null).addressedTo(reader);
     }
 
     private String subject(List<Item> items, int count, Language language) {

@@ -83,7 +83,7 @@ public class RequestedMailComposer {
         return phrases.has("mail." + kind + ".title");
     }
 
-    Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> mails) {
+    Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> mails) {
         List<UUID> ids = mails.stream().flatMap(mail -> Stream.ofNullable(mail.linkId())).toList();
         Supplier<Map<UUID, MailLink>> links = BatchLookup.once(() -> contacts.links(ids));
         Supplier<Function<MailInvitee, Timing>> timings =
@@ -94,12 +94,12 @@ public class RequestedMailComposer {
                 return ready(mail, null);
             }
             if (!(links.get().get(linkId) instanceof MailLink.Open link)) {
-                return new ComposeOutcome.Useless("The link is not valid any more");
+                return new ComposeOutcome.NotToBeSent("The link is not valid any more");
             }
             return Optional.ofNullable(link.invitee())
                     .flatMap(reader ->
                             invitations.holdBack(mail, reader, timings.get().apply(reader)))
-                    .<ComposeOutcome>map(ComposeOutcome.Useless::new)
+                    .<ComposeOutcome>map(ComposeOutcome.NotToBeSent::new)
                     .orElseGet(() -> ready(mail, link));
         };
     }

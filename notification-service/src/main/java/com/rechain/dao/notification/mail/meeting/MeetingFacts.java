@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param calendar the meeting as an iCalendar object; null if these mails have none
  * @param results by proposal; filled only for the results mail
  * @param ballots by the member in whose name they were cast; only for the results mail
- * @param holders the contacts of the proxy holders and proxy givers whom the mails name
+ * @param proxyContacts the contacts of the proxy holders and proxy givers whom the mails name
  * @param wordings each agenda item's plain text; empty unless these mails have the agenda
  */
 public record MeetingFacts(
@@ -26,5 +26,5 @@ public record MeetingFacts(
         @Nullable String calendar,
         Map<UUID, ResultResponse> results,
         Map<UUID, List<NamedBallot>> ballots,
-        Map<UUID, Contact> holders,
-        Map<UUID, ItemWording> wordings) {}
+        Map<UUID, Contact> proxyContacts,
+        Map<UUID, AgendaItemPlainText> wordings) {}

@@ -72,13 +72,13 @@ public class MeetingFactsReader {
                 kind.hasCalendar() ? meetings.calendar(meeting.id()) : null,
                 isResultsMail ? results(meeting) : Map.of(),
                 cast.stream().collect(Collectors.groupingBy(NamedBallot::voterId)),
-                contacts.of(
+                contacts.findByAccount(
                         Stream.concat(
                                         otherIds.stream(),
                                         cast.stream()
                                                 .flatMap(one -> Stream.ofNullable(one.holderId())))
                                 .toList()),
-                kind.hasAgenda() ? ItemWording.ofAll(meeting.items()) : Map.of());
+                kind.hasAgenda() ? AgendaItemPlainText.ofAll(meeting.items()) : Map.of());
     }
 
     private @Nullable String timeZone(Meeting meeting) {
@@ -87,7 +87,7 @@ public class MeetingFactsReader {
             return ofSpace;
         }
         List<UUID> officers = meeting.officers().all();
-        Map<UUID, Contact> people = contacts.of(officers);
+        Map<UUID, Contact> people = contacts.findByAccount(officers);
         return officers.stream()
                 .flatMap(id -> Optional.ofNullable(people.get(id)).map(Contact::timeZone).stream())
                 .findFirst()

@@ -25,7 +25,7 @@ public final class NoticeRows {
             """;
     private static final String UNREACHED =
             "SELECT recipient_id, state FROM meeting_notice WHERE meeting_id = ? AND state <> 'SENT' ORDER BY recipient_id LIMIT ?";
-    private static final String AMONG =
+    private static final String FILTER_NOTICED =
             "SELECT recipient_id FROM meeting_notice WHERE meeting_id = ? AND recipient_id IN ";
 
     private NoticeRows() {}
@@ -78,9 +78,9 @@ public final class NoticeRows {
     }
 
     /** Filters one or more ids to the members and invitees at the time of the notice. */
-    public static List<UUID> among(Connection connection, UUID meetingId, List<UUID> ids)
+    public static List<UUID> filterNoticed(Connection connection, UUID meetingId, List<UUID> ids)
             throws SQLException {
-        return Sql.of(AMONG)
+        return Sql.of(FILTER_NOTICED)
                 .with(meetingId)
                 .add(Sql.marks(ids.size()), ids.toArray())
                 .ids(connection);

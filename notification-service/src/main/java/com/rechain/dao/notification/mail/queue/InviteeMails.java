@@ -90,9 +90,9 @@ public class InviteeMails {
                         mail.id(),
                         id(mail, "spaceId"),
                         id(mail, "proposalId"))
-                .of(variant == null ? null : Variant.valueOf(variant))
-                .because(values.get("reason"))
-                .by(values.containsKey("actorId") ? id(mail, "actorId") : null);
+                .withVariant(variant == null ? null : Variant.valueOf(variant))
+                .withReason(values.get("reason"))
+                .withActor(values.containsKey("actorId") ? id(mail, "actorId") : null);
     }
 
     private String details(NotificationEvent news, UUID invitationId) {

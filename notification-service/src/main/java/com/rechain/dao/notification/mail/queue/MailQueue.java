@@ -126,7 +126,7 @@ public class MailQueue {
         Instant now = clock.instant();
         primary.transact(
                         connection -> {
-                            MailRateLimit.Verdict verdict =
+                            MailRateLimit.PauseEffect verdict =
                                     rateLimit.applyResults(connection, tried, now);
                             boolean otherMailIsAccepted =
                                     isOtherMailAccepted(connection, verdict.tried(), now);
@@ -182,7 +182,7 @@ public class MailQueue {
     }
 
     MailQueueView state() {
-        MailRows.Waiting backlog = primary.call(rows::waiting);
+        MailRows.Backlog backlog = primary.call(rows::waiting);
         return new MailQueueView(
                 backlog.number(),
                 backlog.oldest(),

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.queue;
 
 import com.rechain.dao.platform.domain.userservice.OperatorLookup;
 import com.rechain.dao.platform.domain.userservice.UserServiceClient;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -52,7 +52,7 @@ public class MailQueueResource {
         return switch (lookup) {
             case OPERATOR ->
                     Response.ok(queue.state())
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                             .build();
             case NO_OPERATOR ->
                     ProblemResponses.of(

@@ -43,7 +43,7 @@ class MailRateLimit {
      * @param tried the results to store
      * @param failures the consecutive failures; 0 unless these results began or prolonged a pause
      */
-    record Verdict(List<AttemptedMail> tried, int failures) {}
+    record PauseEffect(List<AttemptedMail> tried, int failures) {}
 
     boolean isPaused(Connection connection) throws SQLException {
         return read(connection, READ).isPaused();
@@ -78,11 +78,11 @@ class MailRateLimit {
     }
 
     /** Starts, extends or ends the pause according to these results. */
-    Verdict applyResults(Connection connection, List<AttemptedMail> tried, Instant now)
+    PauseEffect applyResults(Connection connection, List<AttemptedMail> tried, Instant now)
             throws SQLException {
         if (!sawPause
                 && tried.stream().noneMatch(one -> one.result() instanceof SendResult.Paused)) {
-            return new Verdict(tried, 0);
+            return new PauseEffect(tried, 0);
         }
         SendingState before = read(connection, LOCK);
         SendingState state = before;
@@ -95,7 +95,7 @@ class MailRateLimit {
             state = next;
         }
         write(connection, state);
-        return new Verdict(judged, state.failures() > before.failures() ? state.failures() : 0);
+        return new PauseEffect(judged, state.failures() > before.failures() ? state.failures() : 0);
     }
 
     /**

@@ -73,7 +73,7 @@ class MailRows {
     record NewMail(UUID id, UUID accountId) {}
 
     /** The number of waiting mails, and when the oldest was queued (null if there are none). */
-    record Waiting(long number, @Nullable Instant oldest) {}
+    record Backlog(long number, @Nullable Instant oldest) {}
 
     int insertRequested(Connection connection, MailRequest mail, Instant giveUpAt, Instant now)
             throws SQLException {
@@ -187,12 +187,12 @@ class MailRows {
                 .orElseThrow();
     }
 
-    Waiting waiting(Connection connection) throws SQLException {
+    Backlog waiting(Connection connection) throws SQLException {
         return Sql.of(WAITING)
                 .first(
                         connection,
                         row ->
-                                new Waiting(
+                                new Backlog(
                                         row.getLong("number"),
                                         Columns.instantOrNull(row, "oldest")))
                 .orElseThrow();

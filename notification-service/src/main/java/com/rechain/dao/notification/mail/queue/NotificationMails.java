@@ -53,7 +53,7 @@ public class NotificationMails {
         this.clock = clock;
     }
 
-    private record Due(UUID accountId, UUID id) {}
+    private record DueNotification(UUID accountId, UUID id) {}
 
     /** Builds a query that returns a row if any notification is due to be mailed. */
     public static Sql anyDue(Instant now) {
@@ -78,7 +78,7 @@ public class NotificationMails {
             if (Sql.of(LOCK).first(connection, row -> row.getInt(1)).isEmpty()) {
                 return 0;
             }
-            List<Due> due = due(connection, now);
+            List<DueNotification> due = due(connection, now);
             Map<UUID, UUID> mailIdByAccount = new LinkedHashMap<>();
             due.forEach(one -> mailIdByAccount.computeIfAbsent(one.accountId(), _ -> Ids.next()));
             if (mailIdByAccount.isEmpty()) {
@@ -92,25 +92,30 @@ public class NotificationMails {
         });
     }
 
-    private static List<Due> due(Connection connection, Instant now) throws SQLException {
-        List<Due> due =
+    private static List<DueNotification> due(Connection connection, Instant now)
+            throws SQLException {
+        List<DueNotification> due =
                 Sql.of(DUE)
                         .with(now, BATCH_SIZE)
-                        .list(connection, row -> new Due(Columns.id(row, 1), Columns.id(row, 2)));
+                        .list(
+                                connection,
+                                row -> new DueNotification(Columns.id(row, 1), Columns.id(row, 2)));
         if (due.size() < BATCH_SIZE) {
             return due;
         }
         // The limit may have cut off the last person's notifications, which belong in one mail.
         UUID last = due.getLast().accountId();
-        List<Due> complete = due.stream().filter(one -> !one.accountId().equals(last)).toList();
+        List<DueNotification> complete =
+                due.stream().filter(one -> !one.accountId().equals(last)).toList();
         return complete.isEmpty() ? due : complete;
     }
 
     private static void assignToMails(
-            Connection connection, List<Due> due, Map<UUID, UUID> mailIdByAccount)
+            Connection connection, List<DueNotification> due, Map<UUID, UUID> mailIdByAccount)
             throws SQLException {
         for (int from = 0; from < due.size(); from += ROWS_PER_UPDATE) {
-            List<Due> some = due.subList(from, Math.min(due.size(), from + ROWS_PER_UPDATE));
+            List<DueNotification> some =
+                    due.subList(from, Math.min(due.size(), from + ROWS_PER_UPDATE));
             Sql assign = Sql.of(ASSIGN_TO_MAIL);
             some.forEach(one ->
                     assign.add(

@@ -27,7 +27,7 @@ public record MailContent(
     }
 
     /** Adds the reader's name if the mail address is shared, to show whose mail it is. */
-    public MailContent to(Contact reader) {
+    public MailContent addressedTo(Contact reader) {
         String whose = reader.displayName();
         return reader.sharesAddress()
                 ? new MailContent(whose, space, whose + " · " + subject, items, code)

@@ -53,8 +53,8 @@ class MailDispatch {
     private final Clock clock;
     private final Semaphore connections;
     private final int batch;
-    private final Turns composeLimit =
-            new Turns(
+    private final ComposeConcurrencyLimit composeLimit =
+            new ComposeConcurrencyLimit(
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
                     Duration.ofSeconds(1));
 
@@ -91,7 +91,7 @@ class MailDispatch {
                 if (inFlight <= batch / 2 && System.nanoTime() - nextClaimNanos >= 0) {
                     int pausesBefore = pauses.get();
                     List<ClaimedMail> mails = claim.apply(batch - inFlight);
-                    Function<ClaimedMail, ComposeOutcome> writer = composer.writerOf(mails);
+                    Function<ClaimedMail, ComposeOutcome> writer = composer.composerFor(mails);
                     mails.forEach(mail ->
                             threads.execute(
                                     () -> results.add(composeAndSend(mail, writer, pausesBefore))));
@@ -117,7 +117,7 @@ class MailDispatch {
             return switch (composeLimit.runLimited(() -> writer.apply(mail))) {
                 case ComposeOutcome.Ready(RenderedMail rendered) ->
                         send(mail, rendered, pausesBefore);
-                case ComposeOutcome.Useless(String why) ->
+                case ComposeOutcome.NotToBeSent(String why) ->
                         new AttemptedMail(mail, new SendResult.Dropped(why));
             };
         } catch (RuntimeException e) {

@@ -21,8 +21,8 @@ public class MailSender {
     MailSender(SmtpClient client, MailConfig config, BrandConfig brand, Clock clock) {
         this.client = client;
         this.clock = clock;
-        this.from = MailAddress.parse(FromHeader.address(config.from()));
-        this.name = FromHeader.name(config.from(), brand.name().orElse(BrandName.DEFAULT).text());
+        this.from = MailAddress.parse(MailHeaders.address(config.from()));
+        this.name = MailHeaders.name(config.from(), brand.name().orElse(BrandName.DEFAULT).text());
     }
 
     /** Sends {@code rendered}. Blocks until the server has accepted it, or the try has failed. */
@@ -34,7 +34,7 @@ public class MailSender {
         if (to.isEmpty()) {
             return new SendResult.Refused("The address is not valid");
         }
-        String field = FromHeader.of(from.get().text(), name, rendered.senderPrefix());
+        String field = MailHeaders.of(from.get().text(), name, rendered.senderPrefix());
         return client.send(
                 new MimeMail(mailId, clock.instant(), from.get(), field, to.get(), rendered),
                 listener);

@@ -50,7 +50,7 @@ record MimeMail(
         headers.put("Date", DATE.format(date));
         headers.put("From", fromField);
         headers.put("To", to.text());
-        headers.put("Subject", FromHeader.subject(rendered.subject()));
+        headers.put("Subject", MailHeaders.subject(rendered.subject()));
         // The id is the same for every attempt, so that mail clients can detect duplicates.
         headers.put("Message-ID", "<" + id + "@" + from.domain() + ">");
         headers.put("Auto-Submitted", "auto-generated");

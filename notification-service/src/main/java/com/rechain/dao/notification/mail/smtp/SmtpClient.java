@@ -24,27 +24,27 @@ class SmtpClient implements AutoCloseable {
             new ScheduledThreadPoolExecutor(
                     1, Thread.ofPlatform().name("smtp-timer").daemon().factory());
     private final Session session;
-    private final AccessTokens tokens;
-    private final RecentReplies replies = new RecentReplies();
-    private final Deque<Idle> idleNewestFirst = new ConcurrentLinkedDeque<>();
+    private final SmtpOAuthTokens tokens;
+    private final RejectionStreak replies = new RejectionStreak();
+    private final Deque<IdleConnection> idleNewestFirst = new ConcurrentLinkedDeque<>();
 
-    private record Idle(SmtpConnection connection, long sinceNanos) {}
+    private record IdleConnection(SmtpConnection connection, long sinceNanos) {}
 
     @SuppressWarnings("FutureReturnValueIgnored") // It runs until the timer is shut down.
     SmtpClient(
             MailConfig config,
-            AccessTokens tokens,
+            SmtpOAuthTokens tokens,
             @ConfigProperty(name = "dao.public-url") String publicUrl) {
         this.config = config;
         this.tokens = tokens;
         this.session =
-                Session.getInstance(SmtpSettings.of(config, tokens.areUsed(), publicUrl, timer));
+                Session.getInstance(SmtpSettings.of(config, tokens.isEnabled(), publicUrl, timer));
         timer.setRemoveOnCancelPolicy(true);
         timer.scheduleWithFixedDelay(() -> closeIdle(MAX_IDLE), 1, 1, TimeUnit.SECONDS);
     }
 
     SendResult send(MimeMail mail, SendListener listener) {
-        Idle idle = idleNewestFirst.pollFirst();
+        IdleConnection idle = idleNewestFirst.pollFirst();
         boolean mayBeStale = idle != null || tokens.hasValidToken();
         Optional<SmtpFailure> failure =
                 sendOver(idle == null ? newConnection() : idle.connection(), mail, listener);
@@ -87,7 +87,7 @@ class SmtpClient implements AutoCloseable {
             return failure;
         } finally {
             if (reusable) {
-                idleNewestFirst.addFirst(new Idle(connection, System.nanoTime()));
+                idleNewestFirst.addFirst(new IdleConnection(connection, System.nanoTime()));
             } else {
                 connection.discard();
             }
@@ -95,7 +95,7 @@ class SmtpClient implements AutoCloseable {
     }
 
     private void closeIdle(Duration longerThan) {
-        for (Idle idle : idleNewestFirst) {
+        for (IdleConnection idle : idleNewestFirst) {
             if (System.nanoTime() - idle.sinceNanos() >= longerThan.toNanos()
                     && idleNewestFirst.remove(idle)) {
                 idle.connection().discard();

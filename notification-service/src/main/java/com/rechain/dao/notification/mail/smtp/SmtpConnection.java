@@ -23,7 +23,7 @@ final class SmtpConnection extends SMTPTransport {
     private static final Logger LOG = Logger.getLogger(SmtpConnection.class);
 
     private final MailConfig config;
-    private final AccessTokens tokens;
+    private final SmtpOAuthTokens tokens;
     private Step step = Step.CONNECT;
 
     /** The first negative reply in this step. Later ones are only its consequences. */
@@ -32,7 +32,7 @@ final class SmtpConnection extends SMTPTransport {
     /** Set while the server has a whole mail and has not replied to it. */
     private @Nullable SendListener waiting;
 
-    SmtpConnection(Session session, MailConfig config, AccessTokens tokens) {
+    SmtpConnection(Session session, MailConfig config, SmtpOAuthTokens tokens) {
         super(session, new URLName("smtp", null, -1, null, null, null));
         this.config = config;
         this.tokens = tokens;
@@ -70,7 +70,7 @@ final class SmtpConnection extends SMTPTransport {
 
     private void signIn(MailAddress from) throws MessagingException, IOException {
         MailConfig.Server server = config.server();
-        if (tokens.areUsed()) {
+        if (tokens.isEnabled()) {
             connect(
                     server.host(),
                     server.port(),
@@ -154,7 +154,7 @@ final class SmtpConnection extends SMTPTransport {
         SendListener listener = waiting;
         waiting = null;
         int code = listener == null ? super.readServerResponse() : awaitAcceptance(listener);
-        if (code == 334 && tokens.areUsed()) {
+        if (code == 334 && tokens.isEnabled()) {
             // Gmail explains a refused token only after an empty line; the library sends none.
             sendCommand("");
             code = super.readServerResponse();
@@ -188,7 +188,7 @@ final class SmtpConnection extends SMTPTransport {
     protected boolean ehlo(String name) throws MessagingException {
         boolean accepted = super.ehlo(name);
         setSASLEnabled(
-                !tokens.areUsed()
+                !tokens.isEnabled()
                         && supportsAuthentication("CRAM-MD5")
                         && !supportsAuthentication("LOGIN")
                         && !supportsAuthentication("PLAIN"));

@@ -22,7 +22,9 @@ class SmtpOAuthCheck implements ProductionCheck {
 
     @Override
     public List<Finding> findings() {
-        return isWanted(config) ? mistake(config).map(Finding::stop).stream().toList() : List.of();
+        return isWanted(config)
+                ? configError(config).map(Finding::stop).stream().toList()
+                : List.of();
     }
 
     static boolean isWanted(SmtpOAuthConfig config) {
@@ -34,7 +36,7 @@ class SmtpOAuthCheck implements ProductionCheck {
                 .anyMatch(Optional::isPresent);
     }
 
-    static Optional<String> mistake(SmtpOAuthConfig config) {
+    static Optional<String> configError(SmtpOAuthConfig config) {
         if (config.tokenUrl().filter(SmtpOAuthCheck::isSecureUrl).isEmpty()) {
             return Optional.of(
                     "DAO_SMTP_OAUTH_TOKEN_URL must be the https:// address where the mail provider issues tokens");

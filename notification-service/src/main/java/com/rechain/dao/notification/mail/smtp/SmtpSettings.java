@@ -64,7 +64,7 @@ final class SmtpSettings {
         Stream<String> hosts =
                 Stream.of(
                         publicUrl.replaceAll("^\\w+://|[:/].*$", ""),
-                        FromHeader.address(config.from()).replaceAll("^.*@", ""));
+                        MailHeaders.address(config.from()).replaceAll("^.*@", ""));
         return config.server()
                 .heloName()
                 .or(() ->

@@ -3,7 +3,7 @@
  * encodes it as a {@link com.rechain.dao.notification.mail.smtp.MimeMail} and sends it over a
  * {@link com.rechain.dao.notification.mail.smtp.SmtpConnection}. {@link
  * com.rechain.dao.notification.mail.smtp.SmtpFailure} decides whether a failure concerns the
- * recipient, this mail, or all mail; {@link com.rechain.dao.notification.mail.smtp.RecentReplies}
+ * recipient, this mail, or all mail; {@link com.rechain.dao.notification.mail.smtp.RejectionStreak}
  * also takes earlier replies into account.
  */
 @NullMarked

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.mail.unsubscribe;
 
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -102,7 +102,7 @@ public class SubscriptionResource {
                                 subscription.language().code(),
                                 subscription.hasAccount()),
                         MediaType.APPLICATION_JSON_TYPE)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

@@ -30,7 +30,7 @@ public class UnsubscribedAddresses {
     }
 
     /** Filters one or more mailbox ids (hashes of mail addresses) to the unsubscribed ones. */
-    public List<UUID> among(List<UUID> mailboxIds) {
+    public List<UUID> filterUnsubscribed(List<UUID> mailboxIds) {
         return primary.call(
                 Sql.of(FIND).add(Sql.marks(mailboxIds.size()), mailboxIds.toArray())::ids);
     }

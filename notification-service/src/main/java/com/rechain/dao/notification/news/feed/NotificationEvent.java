@@ -60,11 +60,11 @@ public record NotificationEvent(
         return with(copy -> copy.subjectId = subject);
     }
 
-    public NotificationEvent by(@Nullable UUID actor) {
+    public NotificationEvent withActor(@Nullable UUID actor) {
         return with(copy -> copy.actorId = actor);
     }
 
-    public NotificationEvent of(@Nullable Variant exactly) {
+    public NotificationEvent withVariant(@Nullable Variant exactly) {
         return with(copy -> copy.variant = exactly);
     }
 
@@ -72,7 +72,7 @@ public record NotificationEvent(
         return with(copy -> copy.commentId = comment);
     }
 
-    public NotificationEvent because(@Nullable String why) {
+    public NotificationEvent withReason(@Nullable String why) {
         return with(copy -> copy.reason = why);
     }
 

@@ -35,7 +35,7 @@ public class NotificationReads {
         Cursor position = cursor == null ? null : Cursor.decode(cursor, 2);
         Instant shownAt = position == null ? now : position.instant(0);
         UUID before = position == null ? null : position.uuid(1);
-        List<NotificationRows.Shown> rows =
+        List<NotificationRows.FeedRow> rows =
                 reads.read(connection ->
                         NotificationRows.page(
                                 connection,
@@ -60,7 +60,7 @@ public class NotificationReads {
                                 connection -> NotificationRows.unread(connection, accountId, now)));
     }
 
-    private List<NotificationView> views(List<NotificationRows.Shown> rows) {
+    private List<NotificationView> views(List<NotificationRows.FeedRow> rows) {
         Map<UUID, SpaceName> fetchedSpaces =
                 spaces.names(
                         rows.stream()

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.feed;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -72,7 +72,7 @@ public class NotificationResource {
         String after = cursor == null || cursor.isEmpty() ? null : cursor;
         UUID me = caller.require().userId();
         return Response.ok(reads.page(me, unreadOnly, PageLimit.of(limit), after))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

@@ -31,7 +31,7 @@ final class NotificationRows {
             SELECT page.*, space.name AS space_name, proposal.title, proposal.ends_at, proposal.phase, (%s) AS unread
             FROM (\
             """;
-    private static final String OF_PAGE =
+    private static final String JOIN_CONTEXT =
             """
              LEFT JOIN space ON space.id = page.space_id LEFT JOIN proposal ON proposal.id = page.proposal_id
             ORDER BY page.shown_at DESC, page.id DESC\
@@ -117,7 +117,7 @@ final class NotificationRows {
      * @param spaceName null if the space is not stored here
      * @param unread how many of all the person's notifications are unread
      */
-    record Shown(
+    record FeedRow(
             Notification notification,
             @Nullable String spaceName,
             @Nullable String title,
@@ -126,7 +126,7 @@ final class NotificationRows {
             int unread) {}
 
     /** One page of the notifications that the app shows, newest first, after the cursor. */
-    static List<Shown> page(
+    static List<FeedRow> page(
             Connection connection,
             UUID accountId,
             boolean unreadOnly,
@@ -147,11 +147,11 @@ final class NotificationRows {
                 .with(accountId, now, MAX_UNREAD)
                 .add(select.add(" ORDER BY shown_at DESC, id DESC LIMIT ?", limit))
                 .add(") AS page")
-                .add(OF_PAGE)
+                .add(JOIN_CONTEXT)
                 .list(
                         connection,
                         row ->
-                                new Shown(
+                                new FeedRow(
                                         notification(row),
                                         row.getString("space_name"),
                                         row.getString("title"),

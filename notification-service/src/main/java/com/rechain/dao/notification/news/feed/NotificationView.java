@@ -40,7 +40,7 @@ public record NotificationView(
                 boolean voteOver) {
 
     /** Builds the view. The second argument is the space, if the row lacks its name. */
-    static NotificationView of(NotificationRows.Shown row, @Nullable SpaceName fetchedSpace) {
+    static NotificationView of(NotificationRows.FeedRow row, @Nullable SpaceName fetchedSpace) {
         Notification notification = row.notification();
         NotificationEvent news = notification.news();
         String currentName = fetchedSpace == null ? row.spaceName() : fetchedSpace.name();

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.news.preference;
 
-import com.rechain.dao.notification.news.preference.PreferenceRows.Owned;
+import com.rechain.dao.notification.news.preference.PreferenceRows.AccountPreference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +16,8 @@ public final class ChosenPreferences {
 
     private record Key(UUID accountId, NotificationKind kind, @Nullable UUID spaceId) {}
 
-    ChosenPreferences(List<Owned> rows) {
-        for (Owned owned : rows) {
+    ChosenPreferences(List<AccountPreference> rows) {
+        for (AccountPreference owned : rows) {
             Preference one = owned.preference();
             chosen.put(
                     new Key(owned.accountId(), one.kind(), one.spaceId()),
@@ -26,7 +26,8 @@ public final class ChosenPreferences {
     }
 
     /** When a person wants to be notified of a kind of news in a space. */
-    public ChannelTimings of(UUID accountId, NotificationKind kind, @Nullable UUID spaceId) {
+    public ChannelTimings timingsFor(
+            UUID accountId, NotificationKind kind, @Nullable UUID spaceId) {
         ChannelTimings anywhere =
                 chosen.getOrDefault(new Key(accountId, kind, null), kind.byDefault());
         return chosen.getOrDefault(new Key(accountId, kind, spaceId), anywhere);

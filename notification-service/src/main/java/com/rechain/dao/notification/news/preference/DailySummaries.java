@@ -55,7 +55,7 @@ public class DailySummaries {
      *
      * @param hour the summary hour that the person has chosen; null for the default
      */
-    public record Waiting(UUID accountId, Instant since, @Nullable Integer hour) {}
+    public record UnplannedSummary(UUID accountId, Instant since, @Nullable Integer hour) {}
 
     /**
      * Records that these people have notifications waiting. Pass the ids sorted, and call this
@@ -105,7 +105,7 @@ public class DailySummaries {
     }
 
     /** The people whose summaries are not planned yet. */
-    public List<Waiting> unplanned(int limit) {
+    public List<UnplannedSummary> unplanned(int limit) {
         return primary.call(connection ->
                 Sql.of(UNPLANNED).with(limit).list(connection, DailySummaries::waiting));
     }
@@ -118,8 +118,8 @@ public class DailySummaries {
                         .update(connection));
     }
 
-    private static Waiting waiting(ResultSet row) throws SQLException {
-        return new Waiting(
+    private static UnplannedSummary waiting(ResultSet row) throws SQLException {
+        return new UnplannedSummary(
                 Columns.id(row, 1),
                 Columns.instant(row, 2),
                 Columns.integerOrNull(row, "summary_hour"));

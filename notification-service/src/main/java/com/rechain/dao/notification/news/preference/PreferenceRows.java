@@ -30,7 +30,7 @@ final class PreferenceRows {
 
     private PreferenceRows() {}
 
-    record Owned(UUID accountId, Preference preference) {}
+    record AccountPreference(UUID accountId, Preference preference) {}
 
     /**
      * A person's row in {@code preference_set}: the settings that apply to all kinds.
@@ -38,10 +38,10 @@ final class PreferenceRows {
      * @param version 0 if the person never changed them
      * @param summaryHour null for the default
      */
-    record Head(long version, @Nullable Integer summaryHour) {}
+    record PreferenceSetRow(long version, @Nullable Integer summaryHour) {}
 
     /** Locks the preferences of a person. */
-    static Head lock(Connection connection, UUID accountId) throws SQLException {
+    static PreferenceSetRow lock(Connection connection, UUID accountId) throws SQLException {
         Sql.of(ADD_SET).with(accountId).update(connection);
         return Sql.of(LOCK_SET)
                 .with(accountId)
@@ -49,11 +49,11 @@ final class PreferenceRows {
                 .orElseThrow();
     }
 
-    static Head head(Connection connection, UUID accountId) throws SQLException {
+    static PreferenceSetRow head(Connection connection, UUID accountId) throws SQLException {
         return Sql.of(SET)
                 .with(accountId)
                 .first(connection, PreferenceRows::head)
-                .orElse(new Head(0, null));
+                .orElse(new PreferenceSetRow(0, null));
     }
 
     static List<Preference> of(Connection connection, UUID accountId) throws SQLException {
@@ -62,7 +62,8 @@ final class PreferenceRows {
                 .list(connection, row -> owned(row).preference());
     }
 
-    static List<Owned> all(Connection connection, Collection<UUID> accountIds) throws SQLException {
+    static List<AccountPreference> all(Connection connection, Collection<UUID> accountIds)
+            throws SQLException {
         return Sql.of(COLUMNS)
                 .add("WHERE account_id IN ")
                 .add(Sql.marks(accountIds.size()), accountIds.toArray())
@@ -70,7 +71,7 @@ final class PreferenceRows {
     }
 
     /** The preferences of these people for a kind, for all spaces and for {@code spaceId}. */
-    static List<Owned> of(
+    static List<AccountPreference> of(
             Connection connection,
             Collection<UUID> accountIds,
             NotificationKind kind,
@@ -102,13 +103,14 @@ final class PreferenceRows {
         Sql.of(CHANGE_SET).with(summaryHour, accountId).update(connection);
     }
 
-    private static Head head(ResultSet row) throws SQLException {
-        return new Head(row.getLong("version"), Columns.integerOrNull(row, "summary_hour"));
+    private static PreferenceSetRow head(ResultSet row) throws SQLException {
+        return new PreferenceSetRow(
+                row.getLong("version"), Columns.integerOrNull(row, "summary_hour"));
     }
 
-    private static Owned owned(ResultSet row) throws SQLException {
+    private static AccountPreference owned(ResultSet row) throws SQLException {
         UUID spaceId = Columns.id(row, "space_id");
-        return new Owned(
+        return new AccountPreference(
                 Columns.id(row, "account_id"),
                 new Preference(
                         NotificationKind.valueOf(row.getString("kind")),

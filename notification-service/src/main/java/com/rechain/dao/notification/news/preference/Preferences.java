@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.news.preference;
 
 import com.rechain.dao.notification.NotificationConfig;
-import com.rechain.dao.notification.news.preference.PreferenceRows.Head;
+import com.rechain.dao.notification.news.preference.PreferenceRows.PreferenceSetRow;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.storage.sql.Primary;
@@ -43,7 +43,8 @@ public class Preferences {
                 new ChosenPreferences(
                         primary.call(connection ->
                                 PreferenceRows.of(connection, accountIds, kind, spaceId)));
-        accountIds.forEach(account -> timings.put(account, chosen.of(account, kind, spaceId)));
+        accountIds.forEach(
+                account -> timings.put(account, chosen.timingsFor(account, kind, spaceId)));
         return timings;
     }
 
@@ -58,7 +59,7 @@ public class Preferences {
     /** All preferences of a person, with the defaults of those kinds that they have not set. */
     public PreferencesView view(UUID accountId) {
         return primary.call(connection -> {
-            Head head = PreferenceRows.head(connection, accountId);
+            PreferenceSetRow head = PreferenceRows.head(connection, accountId);
             return view(
                     head.version(), PreferenceRows.of(connection, accountId), head.summaryHour());
         });
@@ -72,7 +73,7 @@ public class Preferences {
             return new PreferencesOutcome.Malformed(error.get());
         }
         return primary.call(connection -> {
-            Head head = PreferenceRows.lock(connection, accountId);
+            PreferenceSetRow head = PreferenceRows.lock(connection, accountId);
             if (!new EntityTag(head.version()).isNamedBy(ifMatch)) {
                 return new PreferencesOutcome.Stale();
             }
@@ -94,7 +95,7 @@ public class Preferences {
     @Transactional
     public void stopMail(UUID accountId, Set<NotificationKind> kinds) {
         primary.call(connection -> {
-            Head head = PreferenceRows.lock(connection, accountId);
+            PreferenceSetRow head = PreferenceRows.lock(connection, accountId);
             List<Preference> preferences =
                     withDefaults(PreferenceRows.of(connection, accountId)).stream()
                             .map(preference ->

@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.news.preference;
 
 import com.rechain.dao.platform.cache.response.EntityTag;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -88,7 +88,7 @@ public class PreferencesResource {
     private static Response ok(PreferencesView preferences) {
         return Response.ok(preferences)
                 .header(HttpHeaders.ETAG, new EntityTag(preferences.version()).header())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 }

@@ -3,7 +3,7 @@ package com.rechain.dao.notification.news.summary;
 import com.rechain.dao.notification.NotificationConfig;
 import com.rechain.dao.notification.facts.recipient.Contacts;
 import com.rechain.dao.notification.news.preference.DailySummaries;
-import com.rechain.dao.notification.news.preference.DailySummaries.Waiting;
+import com.rechain.dao.notification.news.preference.DailySummaries.UnplannedSummary;
 import com.rechain.dao.platform.domain.userservice.Contact;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.DateTimeException;
@@ -35,8 +35,9 @@ public class SummaryPlanner {
      * user-service does not respond.
      */
     public int plan() {
-        List<Waiting> waiting = summaries.unplanned(BATCH_SIZE);
-        Map<UUID, Contact> people = contacts.of(waiting.stream().map(Waiting::accountId).toList());
+        List<UnplannedSummary> waiting = summaries.unplanned(BATCH_SIZE);
+        Map<UUID, Contact> people =
+                contacts.findByAccount(waiting.stream().map(UnplannedSummary::accountId).toList());
         // One update per instant: most people share a few time zones and hours.
         Map<Instant, List<UUID>> byTime =
                 waiting.stream()
@@ -44,12 +45,12 @@ public class SummaryPlanner {
                                 Collectors.groupingBy(
                                         one -> dueAt(one, people.get(one.accountId())),
                                         Collectors.mapping(
-                                                Waiting::accountId, Collectors.toList())));
+                                                UnplannedSummary::accountId, Collectors.toList())));
         byTime.forEach(summaries::plan);
         return waiting.size();
     }
 
-    private Instant dueAt(Waiting waiting, @Nullable Contact person) {
+    private Instant dueAt(UnplannedSummary waiting, @Nullable Contact person) {
         Integer hour = waiting.hour();
         return SummaryTime.next(
                 waiting.since(),

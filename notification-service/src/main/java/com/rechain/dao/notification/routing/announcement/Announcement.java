@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * A queued notification for many recipients, delivered page by page by the instance that leases it.
  *
  * @param handles the user names that a comment mentions; empty for other kinds
- * @param toldUntil the paging cursor: the id of the last person notified; null at first
+ * @param lastNotifiedId the paging cursor: the id of the last person notified; null at first
  * @param leasedUntil the end of the lease. Progress is stored only if this is unchanged
  */
 record Announcement(
         UUID id,
         NotificationEvent news,
         List<String> handles,
-        @Nullable UUID toldUntil,
+        @Nullable UUID lastNotifiedId,
         Instant leasedUntil) {
     Announcement {
         handles = List.copyOf(handles);

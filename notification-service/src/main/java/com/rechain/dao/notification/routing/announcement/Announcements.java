@@ -112,8 +112,9 @@ public class Announcements {
     Optional<Announcement> lease(Announcement due) {
         Instant now = clock.instant();
         Instant until = leaseEnd(now);
-        return primary.call(Sql.of(LEASE).with(until, due.id(), now, due.toldUntil())::update) == 1
-                ? Optional.of(due.withProgress(due.toldUntil(), until))
+        return primary.call(Sql.of(LEASE).with(until, due.id(), now, due.lastNotifiedId())::update)
+                        == 1
+                ? Optional.of(due.withProgress(due.lastNotifiedId(), until))
                 : Optional.empty();
     }
 

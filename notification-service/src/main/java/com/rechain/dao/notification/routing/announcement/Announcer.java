@@ -7,8 +7,8 @@ import com.rechain.dao.notification.facts.copy.Proposals;
 import com.rechain.dao.notification.facts.copy.ReminderTime;
 import com.rechain.dao.notification.facts.kind.VoteMessage;
 import com.rechain.dao.notification.facts.recipient.Audiences;
-import com.rechain.dao.notification.facts.recipient.Electorates;
-import com.rechain.dao.notification.facts.recipient.MentionedPeople;
+import com.rechain.dao.notification.facts.recipient.ElectorateAudience;
+import com.rechain.dao.notification.facts.recipient.MentionLookup;
 import com.rechain.dao.notification.facts.recipient.RecipientPage;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.news.preference.Preferences;
@@ -32,9 +32,9 @@ public class Announcer {
     private final Announcements announcements;
     private final Proposals proposals;
     private final SpaceBackfill spaces;
-    private final Electorates electorates;
+    private final ElectorateAudience electorates;
     private final Audiences audiences;
-    private final MentionedPeople mentioned;
+    private final MentionLookup mentioned;
     private final Preferences preferences;
     private final NotificationConfig.Announcements config;
     private final ReplicaPace pace;
@@ -44,9 +44,9 @@ public class Announcer {
             Announcements announcements,
             Proposals proposals,
             SpaceBackfill spaces,
-            Electorates electorates,
+            ElectorateAudience electorates,
             Audiences audiences,
-            MentionedPeople mentioned,
+            MentionLookup mentioned,
             Preferences preferences,
             NotificationConfig config,
             ReplicaPace pace,
@@ -98,7 +98,7 @@ public class Announcer {
     }
 
     private RecipientPage nextRecipients(Announcement announcement, KnownProposal proposal) {
-        UUID after = announcement.toldUntil();
+        UUID after = announcement.lastNotifiedId();
         return switch (announcement.news().kind()) {
             case VOTE_OPENED ->
                     announcement.news().isWithdrawal()
@@ -129,7 +129,9 @@ public class Announcer {
     /** The next voters to remind. Before the regular time, only those who get a daily summary. */
     private RecipientPage toRemind(Announcement announcement, KnownProposal proposal) {
         RecipientPage page =
-                audiences.of(proposal).missing(proposal, announcement.toldUntil(), config.page());
+                audiences
+                        .of(proposal)
+                        .missingVoters(proposal, announcement.lastNotifiedId(), config.page());
         if (announcement.news().actorId() != null
                 || ReminderTime.regularIfUpcoming(proposal, clock.instant()).isEmpty()) {
             return page;

@@ -72,7 +72,7 @@ public class Reminders {
             return new RemindOutcome.TooSoon(Duration.between(now, last.plus(MIN_INTERVAL)));
         }
         // It needs a new subject id, because a person gets one notification for each subject.
-        announcements.add(reminder(Ids.next(), proposal).by(adminId));
+        announcements.add(reminder(Ids.next(), proposal).withActor(adminId));
         return new RemindOutcome.Announced();
     }
 

@@ -8,7 +8,7 @@ import com.rechain.dao.notification.news.feed.Notifications;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.routing.announcement.Announcements;
-import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.notification.webhook.delivery.WebhookDeliveries;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -30,14 +30,14 @@ public class CommentEventHandler implements EventHandler {
     private final Members members;
     private final Announcements announcements;
     private final Notifications notifications;
-    private final Deliveries webhooks;
+    private final WebhookDeliveries webhooks;
     private final EventPayloads payloads;
 
     CommentEventHandler(
             Members members,
             Announcements announcements,
             Notifications notifications,
-            Deliveries webhooks,
+            WebhookDeliveries webhooks,
             EventPayloads payloads) {
         this.members = members;
         this.announcements = announcements;
@@ -77,7 +77,7 @@ public class CommentEventHandler implements EventHandler {
 
     /** Skips the transaction for a comment that causes no notification and no webhook. */
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         if (!event.type().equals(ADDED)) {
             return false;
         }
@@ -121,7 +121,7 @@ public class CommentEventHandler implements EventHandler {
             notifications.notifyAccounts(
                     NotificationEvent.ofProposal(NotificationKind.REPLY, id, spaceId, proposalId)
                             .onComment(id)
-                            .by(comment.authorId()),
+                            .withActor(comment.authorId()),
                     members.withoutDeparted(spaceId, List.of(parentAuthorId)));
         }
         List<String> mentions = comment.mentions();
@@ -130,7 +130,7 @@ public class CommentEventHandler implements EventHandler {
                     NotificationEvent.ofProposal(
                                     NotificationKind.MENTION, event.id(), spaceId, proposalId)
                             .onComment(id)
-                            .by(comment.authorId()),
+                            .withActor(comment.authorId()),
                     mentions);
         }
     }
@@ -144,8 +144,8 @@ public class CommentEventHandler implements EventHandler {
                                 spaceId,
                                 required(report.proposalId(), "proposalId"))
                         .onComment(required(report.commentId(), "commentId"))
-                        .by(report.reporterId())
-                        .of(Variant.COMMENT_REPORTED),
+                        .withActor(report.reporterId())
+                        .withVariant(Variant.COMMENT_REPORTED),
                 members.moderators(spaceId));
     }
 

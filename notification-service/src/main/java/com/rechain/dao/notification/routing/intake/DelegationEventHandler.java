@@ -69,8 +69,8 @@ public class DelegationEventHandler implements EventHandler {
                         spaceId, delegatorId, required(facts.scope(), "scope").text(), delegates);
         NotificationEvent news =
                 NotificationEvent.ofSpace(NotificationKind.DELEGATION, event.id(), spaceId)
-                        .by(delegatorId);
-        notifications.notifyAccounts(news.of(Variant.GIVEN), change.given());
-        notifications.notifyAccounts(news.of(Variant.TAKEN_BACK), change.takenBack());
+                        .withActor(delegatorId);
+        notifications.notifyAccounts(news.withVariant(Variant.GIVEN), change.given());
+        notifications.notifyAccounts(news.withVariant(Variant.TAKEN_BACK), change.takenBack());
     }
 }

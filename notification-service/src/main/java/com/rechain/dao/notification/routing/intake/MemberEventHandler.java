@@ -3,7 +3,7 @@ package com.rechain.dao.notification.routing.intake;
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
 import com.rechain.dao.notification.facts.copy.Delegations;
-import com.rechain.dao.notification.facts.copy.KnownSpaceNames;
+import com.rechain.dao.notification.facts.copy.LastSeenSpaceNames;
 import com.rechain.dao.notification.facts.copy.Members;
 import com.rechain.dao.notification.mail.check.InvitationCheck;
 import com.rechain.dao.notification.news.feed.NotificationEvent;
@@ -11,7 +11,7 @@ import com.rechain.dao.notification.news.feed.Notifications;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.webhook.Webhooks;
-import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.notification.webhook.delivery.WebhookDeliveries;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -37,21 +37,21 @@ public class MemberEventHandler implements EventHandler {
     private static final String REMOVED = "member.removed.v1";
 
     private final Members members;
-    private final KnownSpaceNames names;
+    private final LastSeenSpaceNames names;
     private final Delegations delegations;
     private final Notifications notifications;
     private final InvitationCheck invitations;
-    private final Deliveries deliveries;
+    private final WebhookDeliveries deliveries;
     private final Webhooks endpoints;
     private final EventPayloads payloads;
 
     MemberEventHandler(
             Members members,
-            KnownSpaceNames names,
+            LastSeenSpaceNames names,
             Delegations delegations,
             Notifications notifications,
             InvitationCheck invitations,
-            Deliveries deliveries,
+            WebhookDeliveries deliveries,
             Webhooks endpoints,
             EventPayloads payloads) {
         this.members = members;
@@ -71,7 +71,7 @@ public class MemberEventHandler implements EventHandler {
             @Nullable String role,
             @Nullable String state,
             @Nullable String weight,
-            @Nullable MemberBefore before,
+            @Nullable PreviousMembership before,
             @Nullable UUID invitedBy,
             @Nullable UUID linkId,
             @Nullable UUID admittedBy,
@@ -105,8 +105,8 @@ public class MemberEventHandler implements EventHandler {
             case INVITED ->
                     invitations.notifyInvitee(
                             NotificationEvent.ofSpace(NotificationKind.INVITED, event.id(), spaceId)
-                                    .by(facts.invitedBy())
-                                    .because(nullIfBlank(facts.message()))
+                                    .withActor(facts.invitedBy())
+                                    .withReason(nullIfBlank(facts.message()))
                                     .withLink(facts.linkId()),
                             userId);
             case REQUESTED -> {
@@ -114,21 +114,21 @@ public class MemberEventHandler implements EventHandler {
                 notifications.notifyAccounts(
                         NotificationEvent.ofSpace(
                                         NotificationKind.JOIN_REQUESTED, event.id(), spaceId)
-                                .by(userId)
-                                .because(nullIfBlank(facts.message())),
+                                .withActor(userId)
+                                .withReason(nullIfBlank(facts.message())),
                         members.admins(spaceId));
             }
             case ADMITTED ->
                     notifications.notifyAccounts(
                             joined(spaceId, required(facts.admittedAt(), "admittedAt"))
-                                    .by(facts.admittedBy()),
+                                    .withActor(facts.admittedBy()),
                             List.of(userId));
             case REFUSED ->
                     notifications.notifyAccounts(
                             NotificationEvent.ofSpace(
                                             NotificationKind.MODERATION, event.id(), spaceId)
-                                    .by(facts.refusedBy())
-                                    .of(Variant.REFUSED),
+                                    .withActor(facts.refusedBy())
+                                    .withVariant(Variant.REFUSED),
                             List.of(userId));
             case REMOVED -> notifyOfRemoval(event, spaceId, userId, facts);
             default -> throw new IllegalArgumentException("Unexpected event type " + event.type());
@@ -136,12 +136,15 @@ public class MemberEventHandler implements EventHandler {
     }
 
     private void notifyOfRemoval(Event event, UUID spaceId, UUID userId, MemberFacts facts) {
-        names.keep(spaceId, userId);
+        names.saveIfAbsent(spaceId, userId);
         notifications.notifyAccounts(
                 NotificationEvent.ofSpace(NotificationKind.MODERATION, event.id(), spaceId)
-                        .by(facts.removedBy())
-                        .of(Boolean.TRUE.equals(facts.banned()) ? Variant.BANNED : Variant.REMOVED)
-                        .because(nullIfBlank(facts.reason())),
+                        .withActor(facts.removedBy())
+                        .withVariant(
+                                Boolean.TRUE.equals(facts.banned())
+                                        ? Variant.BANNED
+                                        : Variant.REMOVED)
+                        .withReason(nullIfBlank(facts.reason())),
                 List.of(userId));
     }
 
@@ -149,14 +152,14 @@ public class MemberEventHandler implements EventHandler {
         boolean active = required(facts.state(), "state").equals("ACTIVE");
         members.store(spaceId, userId, required(facts.role(), "role"), active);
         if (!active) {
-            names.keep(spaceId, userId);
+            names.saveIfAbsent(spaceId, userId);
             notifications.notifyAccounts(
                     NotificationEvent.ofSpace(NotificationKind.DELEGATION, event.id(), spaceId)
-                            .by(userId)
-                            .of(Variant.TAKEN_BACK),
-                    delegations.end(spaceId, userId));
+                            .withActor(userId)
+                            .withVariant(Variant.TAKEN_BACK),
+                    delegations.removeAllOf(spaceId, userId));
         } else if (Boolean.TRUE.equals(facts.joined())) {
-            names.forget(spaceId, userId);
+            names.delete(spaceId, userId);
             notifications.notifyAccounts(
                     joined(spaceId, required(facts.effectiveAt(), "effectiveAt")), List.of(userId));
         } else if (facts.before() != null) {

@@ -3,7 +3,7 @@ package com.rechain.dao.notification.routing.intake;
 import static com.rechain.dao.notification.routing.intake.EventFields.required;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.notification.facts.copy.EndedActions;
+import com.rechain.dao.notification.facts.copy.EndedExecutions;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.facts.copy.Members;
 import com.rechain.dao.notification.facts.copy.Proposals;
@@ -14,7 +14,7 @@ import com.rechain.dao.notification.news.feed.Notifications;
 import com.rechain.dao.notification.news.feed.Variant;
 import com.rechain.dao.notification.news.preference.NotificationKind;
 import com.rechain.dao.notification.routing.announcement.Announcements;
-import com.rechain.dao.notification.webhook.delivery.Deliveries;
+import com.rechain.dao.notification.webhook.delivery.WebhookDeliveries;
 import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventHandler;
 import com.rechain.dao.platform.background.event.EventPayloads;
@@ -49,21 +49,21 @@ public class ProposalEventHandler implements EventHandler {
     private static final String EXPIRED = "proposal.expired.v1";
 
     private final Proposals proposals;
-    private final EndedActions endedActions;
+    private final EndedExecutions endedActions;
     private final Members members;
     private final Announcements announcements;
     private final Notifications notifications;
-    private final Deliveries webhooks;
+    private final WebhookDeliveries webhooks;
     private final EventPayloads payloads;
     private final Clock clock;
 
     ProposalEventHandler(
             Proposals proposals,
-            EndedActions endedActions,
+            EndedExecutions endedActions,
             Members members,
             Announcements announcements,
             Notifications notifications,
-            Deliveries webhooks,
+            WebhookDeliveries webhooks,
             EventPayloads payloads,
             Clock clock) {
         this.proposals = proposals;
@@ -111,7 +111,7 @@ public class ProposalEventHandler implements EventHandler {
     }
 
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         if (!event.type().equals(PUBLISHED)) {
             return false;
         }
@@ -132,7 +132,7 @@ public class ProposalEventHandler implements EventHandler {
             return false;
         }
         add(facts);
-        proposals.noteStored(required(facts.proposalId(), "proposalId"));
+        proposals.cacheAsStored(required(facts.proposalId(), "proposalId"));
         return true;
     }
 
@@ -211,7 +211,7 @@ public class ProposalEventHandler implements EventHandler {
 
     private void announceResult(KnownProposal proposal, Variant result) {
         if (proposal.kind().sends(VoteMessage.RESULT)) {
-            announcements.add(news(NotificationKind.RESULT, proposal).of(result));
+            announcements.add(news(NotificationKind.RESULT, proposal).withVariant(result));
         }
     }
 
@@ -227,16 +227,18 @@ public class ProposalEventHandler implements EventHandler {
             @Nullable String reason) {
         notifications.notifyAccounts(
                 NotificationEvent.ofProposal(NotificationKind.MODERATION, event.id(), proposal)
-                        .of(variant)
-                        .by(actor)
-                        .because(reason),
+                        .withVariant(variant)
+                        .withActor(actor)
+                        .withReason(reason),
                 List.of(proposal.authorId()));
     }
 
     /** Reuses the announcement's subject, so that an author who can vote is notified only once. */
     private void notifyAuthorOfFailedVote(KnownProposal proposal, @Nullable String reason) {
         notifications.notifyAccounts(
-                news(NotificationKind.RESULT, proposal).of(Variant.CANCELED).because(reason),
+                news(NotificationKind.RESULT, proposal)
+                        .withVariant(Variant.CANCELED)
+                        .withReason(reason),
                 List.of(proposal.authorId()));
     }
 
@@ -247,7 +249,7 @@ public class ProposalEventHandler implements EventHandler {
         notifications.notifyAccounts(
                 NotificationEvent.ofProposal(
                                 NotificationKind.EXECUTION_FAILED, event.id(), proposal)
-                        .because(detail),
+                        .withReason(detail),
                 people);
     }
 

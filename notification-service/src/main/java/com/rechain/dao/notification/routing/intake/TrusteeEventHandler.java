@@ -51,6 +51,7 @@ public class TrusteeEventHandler implements EventHandler {
                         : NotificationEvent.ofProposal(
                                 NotificationKind.TRUSTEE, event.id(), spaceId, proposalId);
         notifications.notifyAccounts(
-                news.of(required(facts.task(), "task")), required(facts.userIds(), "userIds"));
+                news.withVariant(required(facts.task(), "task")),
+                required(facts.userIds(), "userIds"));
     }
 }

@@ -65,7 +65,8 @@ public class WithdrawalEventHandler implements EventHandler {
         String candidacy = proposal.id() + " withdrawal " + required(facts.choice(), "choice");
         UUID subject = UUID.nameUUIDFromBytes(candidacy.getBytes(StandardCharsets.UTF_8));
         return NotificationEvent.ofProposal(NotificationKind.VOTE_OPENED, subject, proposal)
-                .of(facts.changeable() ? Variant.WITHDRAWAL_CHANGEABLE : Variant.WITHDRAWAL)
-                .because(required(facts.candidate(), "candidate"));
+                .withVariant(
+                        facts.changeable() ? Variant.WITHDRAWAL_CHANGEABLE : Variant.WITHDRAWAL)
+                .withReason(required(facts.candidate(), "candidate"));
     }
 }

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.routing.meeting;
 
 import com.rechain.dao.notification.facts.client.AuditorLinkApi;
 import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class AuditedNoticeResource {
     private final AuditorLinkApi links;
-    private final Mailings mailings;
+    private final MeetingMailings mailings;
 
-    AuditedNoticeResource(@RestClient AuditorLinkApi links, Mailings mailings) {
+    AuditedNoticeResource(@RestClient AuditorLinkApi links, MeetingMailings mailings) {
         this.links = links;
         this.mailings = mailings;
     }
@@ -56,7 +56,7 @@ public class AuditedNoticeResource {
                             "This auditor's link has ended, is not complete, or does not cover this."));
         }
         return Response.ok(mailings.noticeDelivery(id).withUnreached(List.of()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

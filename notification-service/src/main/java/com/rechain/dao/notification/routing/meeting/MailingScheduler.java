@@ -16,18 +16,21 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @ApplicationScoped
 class MailingScheduler {
     private final BooleanSupplier isDue;
-    private final Mailings mailings;
+    private final MeetingMailings mailings;
     private final ElectorateApi users;
     private final ReplicaPace pace;
     private final DueWork work;
 
     MailingScheduler(
-            Mailings mailings, @RestClient ElectorateApi users, ReplicaPace pace, DueWork work) {
+            MeetingMailings mailings,
+            @RestClient ElectorateApi users,
+            ReplicaPace pace,
+            DueWork work) {
         this.mailings = mailings;
         this.users = users;
         this.pace = pace;
         this.work = work;
-        isDue = work.watch("meeting mailings", Mailings::anyDue);
+        isDue = work.watch("meeting mailings", MeetingMailings::anyDue);
     }
 
     @Scheduled(
@@ -42,16 +45,16 @@ class MailingScheduler {
 
     private boolean queuePage() {
         pace.awaitReplica();
-        Optional<Mailings.Mailing> due = mailings.lease();
+        Optional<MeetingMailings.Mailing> due = mailings.lease();
         due.ifPresent(this::queue);
         return due.isPresent();
     }
 
-    private void queue(Mailings.Mailing mailing) {
-        if (mailing.toldUntil() == null && mailing.kind().asksToTakePart()) {
+    private void queue(MeetingMailings.Mailing mailing) {
+        if (mailing.lastQueuedId() == null && mailing.kind().asksToTakePart()) {
             // The link in an invitee's mail must not expire before the meeting.
             users.keepInvitations(mailing.spaceId(), mailing.meetingId());
         }
-        mailings.queue(mailing, users.register(mailing.spaceId(), mailing.toldUntil()));
+        mailings.queue(mailing, users.register(mailing.spaceId(), mailing.lastQueuedId()));
     }
 }

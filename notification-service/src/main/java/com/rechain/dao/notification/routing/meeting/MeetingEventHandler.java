@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /** Mails all members about meeting events, and schedules the reminder of a postal meeting. */
 @ApplicationScoped
 public class MeetingEventHandler implements EventHandler {
-    private final Mailings mailings;
+    private final MeetingMailings mailings;
     private final EventPayloads payloads;
     private final Clock clock;
 
-    MeetingEventHandler(Mailings mailings, EventPayloads payloads, Clock clock) {
+    MeetingEventHandler(MeetingMailings mailings, EventPayloads payloads, Clock clock) {
         this.mailings = mailings;
         this.payloads = payloads;
         this.clock = clock;
@@ -39,7 +39,7 @@ public class MeetingEventHandler implements EventHandler {
 
     /** Most changes send nothing, and so need no transaction. */
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         return event.type().equals(MeetingEvent.CHANGED)
                 && payloads.read(event, MeetingEvent.class).step() == null;
     }

@@ -29,7 +29,7 @@ public class MeetingLinkEventHandler implements EventHandler {
         this.payloads = payloads;
     }
 
-    record UseFacts(
+    record LinkUseFacts(
             @Nullable UUID meetingId,
             @Nullable UUID userId,
             boolean byLetter,
@@ -42,7 +42,7 @@ public class MeetingLinkEventHandler implements EventHandler {
 
     @Override
     public void handle(Event event) {
-        UseFacts use = payloads.read(event, UseFacts.class);
+        LinkUseFacts use = payloads.read(event, LinkUseFacts.class);
         if (!use.byLetter()) {
             return;
         }

@@ -5,7 +5,7 @@ import com.rechain.dao.notification.mail.meeting.NoticeDeliveryView;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -43,15 +43,15 @@ public class NoticeDeliveryResource {
                     "Only members of the space may see the proof of notice.");
 
     private final MeetingsApi meetings;
-    private final Mailings mailings;
-    private final Newcomers newcomers;
+    private final MeetingMailings mailings;
+    private final MembersAddedAfterNotice newcomers;
     private final AdminCheck admins;
     private final CurrentCaller caller;
 
     NoticeDeliveryResource(
             @RestClient MeetingsApi meetings,
-            Mailings mailings,
-            Newcomers newcomers,
+            MeetingMailings mailings,
+            MembersAddedAfterNotice newcomers,
             AdminCheck admins,
             CurrentCaller caller) {
         this.meetings = meetings;
@@ -90,7 +90,7 @@ public class NoticeDeliveryResource {
                         seesPeople
                                 ? newcomers.addTo(delivery, meeting)
                                 : delivery.withUnreached(List.of()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

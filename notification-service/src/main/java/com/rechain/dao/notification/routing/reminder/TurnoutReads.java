@@ -93,7 +93,7 @@ class TurnoutReads {
     }
 
     private MissingVoterPage named(RecipientPage page, boolean withMailAddresses) {
-        Map<UUID, Contact> people = contacts.of(page.ids());
+        Map<UUID, Contact> people = contacts.findByAccount(page.ids());
         List<MissingVoter> all = new ArrayList<>();
         page.ids().forEach(id -> all.add(voter(id, people.get(id))));
         page.invitees().forEach((id, person) -> all.add(invitee(id, person, withMailAddresses)));

@@ -4,7 +4,7 @@ import com.rechain.dao.notification.facts.client.AdminCheck;
 import com.rechain.dao.notification.facts.copy.KnownProposal;
 import com.rechain.dao.notification.routing.announcement.RemindOutcome;
 import com.rechain.dao.notification.routing.announcement.Reminders;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -147,7 +147,7 @@ public class TurnoutResource {
     private static Response okOrNotBegun(Optional<?> view) {
         return view.map(found ->
                         Response.ok(found)
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                                 .build())
                 .orElseGet(() ->
                         ProblemResponses.of(

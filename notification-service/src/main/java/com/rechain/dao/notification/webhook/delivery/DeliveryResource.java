@@ -2,7 +2,7 @@ package com.rechain.dao.notification.webhook.delivery;
 
 import com.rechain.dao.notification.webhook.WebhookAccess;
 import com.rechain.dao.notification.webhook.Webhooks;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
@@ -36,13 +36,16 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class DeliveryResource {
-    private final Deliveries deliveries;
+    private final WebhookDeliveries deliveries;
     private final Webhooks webhooks;
     private final WebhookAccess access;
     private final CurrentCaller caller;
 
     DeliveryResource(
-            Deliveries deliveries, Webhooks webhooks, WebhookAccess access, CurrentCaller caller) {
+            WebhookDeliveries deliveries,
+            Webhooks webhooks,
+            WebhookAccess access,
+            CurrentCaller caller) {
         this.deliveries = deliveries;
         this.webhooks = webhooks;
         this.access = access;
@@ -78,7 +81,7 @@ public class DeliveryResource {
         return refusal(spaceId, webhookId)
                 .orElseGet(() ->
                         Response.ok(deliveries.page(webhookId, PageLimit.of(limit), after))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                                 .build());
     }
 

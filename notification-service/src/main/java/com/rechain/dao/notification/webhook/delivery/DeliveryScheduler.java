@@ -32,21 +32,21 @@ public class DeliveryScheduler {
     private static final Logger LOG = Logger.getLogger(DeliveryScheduler.class);
 
     private final DueWork work;
-    private final Deliveries deliveries;
+    private final WebhookDeliveries deliveries;
     private final ChatMessages messages;
     private final WebhookKeys keys;
     private final WebhookClient client;
     private final BooleanSupplier isDue;
 
     DeliveryScheduler(
-            Deliveries deliveries,
+            WebhookDeliveries deliveries,
             ChatMessages messages,
             WebhookConfig config,
             Clock clock,
             Vertx vertx,
             DueWork work) {
         this.work = work;
-        isDue = work.watch("webhooks", ClaimRows::anyDue);
+        isDue = work.watch("webhooks", DeliveryClaimRows::anyDue);
         this.deliveries = deliveries;
         this.messages = messages;
         this.keys = new WebhookKeys(config.secret().map(String::valueOf));

@@ -2,7 +2,7 @@ package com.rechain.dao.notification.facts.backfill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.notification.facts.copy.EarlierProposal;
+import com.rechain.dao.notification.facts.copy.BackfilledProposal;
 import com.rechain.dao.notification.facts.copy.VotePhase;
 import com.rechain.dao.platform.domain.proposalservice.ProposalServiceApi.VoteResponse;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class ProposalBackfillTest {
     })
     void thePhaseIsThatOfTheInstallation(
             Instant startedAt, Instant concludedAt, Instant canceledAt, VotePhase phase) {
-        EarlierProposal earlier =
+        BackfilledProposal earlier =
                 earlier(startedAt, Instant.parse("2026-06-01T00:00:00Z"), concludedAt, canceledAt);
 
         assertThat(earlier.proposal().phase()).isEqualTo(phase);
@@ -61,7 +61,7 @@ class ProposalBackfillTest {
                 .isNull();
     }
 
-    private static EarlierProposal earlier(
+    private static BackfilledProposal earlier(
             Instant startedAt, Instant endsAt, Instant concludedAt, Instant canceledAt) {
         return ProposalBackfill.toEarlierProposal(
                 new VoteResponse(

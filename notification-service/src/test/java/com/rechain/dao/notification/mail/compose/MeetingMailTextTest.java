@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.notification.facts.client.MeetingBallotsApi.NamedBallot;
 import com.rechain.dao.notification.facts.client.VotingServiceApi.ResultResponse;
-import com.rechain.dao.notification.mail.meeting.ItemWording;
+import com.rechain.dao.notification.mail.meeting.AgendaItemPlainText;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
 import com.rechain.dao.notification.mail.phrase.Language;
@@ -254,7 +254,7 @@ class MeetingMailTextTest {
                                                 null,
                                                 false,
                                                 "0x" + "b".repeat(40))),
-                                Map.of(items.get(1).id(), ItemWording.of(WORDING, 40))));
+                                Map.of(items.get(1).id(), AgendaItemPlainText.of(WORDING, 40))));
     }
 
     /** An accepted vote, in which Ada's weight was cast in this way, if any. */

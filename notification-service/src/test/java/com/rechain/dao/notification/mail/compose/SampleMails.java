@@ -10,8 +10,8 @@ import com.rechain.dao.notification.mail.MailConfig;
 import com.rechain.dao.notification.mail.meeting.MeetingFacts;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
 import com.rechain.dao.notification.mail.meeting.MeetingMailKind;
+import com.rechain.dao.notification.mail.meeting.compose.MeetingMailRecipient;
 import com.rechain.dao.notification.mail.meeting.compose.MeetingMailText;
-import com.rechain.dao.notification.mail.meeting.compose.MeetingReader;
 import com.rechain.dao.notification.mail.phrase.Language;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.phrase.Templates;
@@ -112,8 +112,8 @@ final class SampleMails {
                     case "WITHDRAWAL", "WITHDRAWAL_CHANGEABLE" ->
                             news(
                                     event(NotificationKind.VOTE_OPENED)
-                                            .of(Variant.valueOf(kind))
-                                            .because("Noor <b>"));
+                                            .withVariant(Variant.valueOf(kind))
+                                            .withReason("Noor <b>"));
                     default -> news(event(NotificationKind.valueOf(kind)));
                 };
         return renderer.write(
@@ -125,7 +125,12 @@ final class SampleMails {
 
     RenderedMail ofMeeting(MeetingMailKind kind, MeetingFacts facts) {
         MailContent content =
-                new MeetingMailText(phrases, times, buttons, facts, new MeetingReader(reader, null))
+                new MeetingMailText(
+                                phrases,
+                                times,
+                                buttons,
+                                facts,
+                                new MeetingMailRecipient(reader, null))
                         .content(new MeetingMail(kind, ID, ID, false, END), "/personal");
         return renderer.write(reader.address(), language, content, null);
     }

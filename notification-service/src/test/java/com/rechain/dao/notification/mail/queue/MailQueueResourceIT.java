@@ -19,7 +19,7 @@ class MailQueueResourceIT {
     @Test
     void onlyOperatorsSeeHowManyMailsWait() {
         Inbox operator = new Inbox(UUID.randomUUID());
-        users.appoint(operator.userId());
+        users.appointOperator(operator.userId());
 
         operator.request()
                 .get(PATH)

@@ -43,7 +43,7 @@ class MailButtonsTest {
         "MODERATION, BANNED, /spaces"
     })
     void newsAboutASpaceLeadsToTheRightPage(NotificationKind kind, Variant variant, String path) {
-        NotificationEvent news = NotificationEvent.ofSpace(kind, SPACE, SPACE).of(variant);
+        NotificationEvent news = NotificationEvent.ofSpace(kind, SPACE, SPACE).withVariant(variant);
 
         assertThat(buttons(Map.of()).plain(news, Language.EN, FACTS).url())
                 .isEqualTo("https://dao.example" + path);

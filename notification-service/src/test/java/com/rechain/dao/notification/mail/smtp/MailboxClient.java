@@ -19,7 +19,7 @@ class MailboxClient extends SmtpClient {
 
     MailboxClient(
             MailConfig config,
-            AccessTokens tokens,
+            SmtpOAuthTokens tokens,
             Mailer mailbox,
             @ConfigProperty(name = "dao.public-url") String publicUrl,
             @ConfigProperty(name = "quarkus.mailer.mock", defaultValue = "true") boolean inMemory) {

@@ -39,7 +39,7 @@ final class TestSender implements SendListener, AutoCloseable {
         }
         MailConfig config = TestSettings.of(MailConfig.class, all);
         SmtpOAuthConfig oauth = TestSettings.of(SmtpOAuthConfig.class, all);
-        AccessTokens tokens = new AccessTokens(oauth, config, new ObjectMapper(), clock);
+        SmtpOAuthTokens tokens = new SmtpOAuthTokens(oauth, config, new ObjectMapper(), clock);
         client = new SmtpClient(config, tokens, "https://vote.dao.example");
         sender =
                 new MailSender(client, config, TestSettings.of(BrandConfig.class, Map.of()), clock);

@@ -106,7 +106,7 @@ class ToldOnceIT {
     }
 
     private RecipientPage pageAfter(Announcement claimed) {
-        UUID after = claimed.toldUntil();
+        UUID after = claimed.lastNotifiedId();
         List<UUID> rest =
                 voters.stream()
                         .filter(voter ->

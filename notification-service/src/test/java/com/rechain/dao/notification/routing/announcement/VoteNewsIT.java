@@ -173,7 +173,7 @@ class VoteNewsIT {
 
     @Test
     void aVoteThatIsCanceledMeanwhileIsNotAnnounced() {
-        voting.goAway();
+        voting.startOutage();
         try {
             events.proposals().published(id, space.id(), author, TITLE, Events.inHours(30));
             events.proposals().started(id, space.id(), Events.now());
@@ -182,7 +182,7 @@ class VoteNewsIT {
                     .canceled(id, space.id(), voters.getFirst(), "The roof is already paid for.");
             await().atMost(LIMIT).until(() -> known().phase() == VotePhase.OVER);
         } finally {
-            voting.comeBack();
+            voting.clearFaults();
         }
 
         for (UUID voter : voters) {

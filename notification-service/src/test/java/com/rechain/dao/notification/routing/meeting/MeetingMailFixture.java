@@ -40,7 +40,7 @@ abstract class MeetingMailFixture {
     FakeVotingService voting;
     @Inject MockMailbox mailbox;
     @Inject Primary primary;
-    @Inject Mailings mailings;
+    @Inject MeetingMailings mailings;
     @Inject Proposals proposals;
 
     final Events events = new Events();

@@ -223,11 +223,11 @@ class TurnoutIT {
 
     @Test
     void withoutVotingServiceTheListIsUnavailable() {
-        voting.goAway();
+        voting.startOutage();
         try {
             admin.request().get(TURNOUT + "/missing-voters", id).then().statusCode(503);
         } finally {
-            voting.comeBack();
+            voting.clearFaults();
         }
     }
 

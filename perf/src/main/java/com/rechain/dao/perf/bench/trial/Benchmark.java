@@ -11,5 +11,5 @@ public interface Benchmark {
      *     installed
      * @throws Exception when the measurement fails
      */
-    void measure(Trial trial) throws Exception;
+    void measure(BenchmarkRun trial) throws Exception;
 }

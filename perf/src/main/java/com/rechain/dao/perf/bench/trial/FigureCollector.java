@@ -33,27 +33,27 @@ public final class FigureCollector {
         private final Set<String> reasons = new TreeSet<>();
     }
 
-    public void add(Target target, double figure) {
-        of(target).rounds.add(figure);
+    public void add(FigureTarget target, double figure) {
+        seriesOf(target).rounds.add(figure);
     }
 
     /** Adds the figure of a round, and the peer's figure of the same round. */
-    public void add(Target target, double figure, double peer) {
+    public void add(FigureTarget target, double figure, double peer) {
         add(target, figure);
-        of(target).peers.add(peer);
+        seriesOf(target).peers.add(peer);
     }
 
     /** Adds a round's figure for our side and, unless it is null, for the peer. */
-    public <T> void add(Target target, T ours, @Nullable T peer, ToDoubleFunction<T> figure) {
+    public <T> void add(FigureTarget target, T ours, @Nullable T peer, ToDoubleFunction<T> figure) {
         add(target, figure.applyAsDouble(ours));
         if (peer != null) {
-            of(target).peers.add(figure.applyAsDouble(peer));
+            seriesOf(target).peers.add(figure.applyAsDouble(peer));
         }
     }
 
     /** Adds the same figure of two loads, if both are valid (see {@link #checkValid}). */
     public void compare(
-            Target target,
+            FigureTarget target,
             MeasuredLoad ours,
             MeasuredLoad peer,
             ToDoubleFunction<MeasuredLoad> figure) {
@@ -63,10 +63,11 @@ public final class FigureCollector {
     }
 
     /** Adds p50, p99 and the CPU cost of a load, if both it and the peer's load are valid. */
-    public void addLatency(Target p50, Target p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
+    public void addLatency(
+            FigureTarget p50, FigureTarget p99, MeasuredLoad ours, @Nullable MeasuredLoad peer) {
         if (checkValid(p99, ours) && (peer == null || checkValid(p99, peer))) {
-            add(p50, ours, peer, load -> load.millis(50));
-            add(p99, ours, peer, load -> load.millis(99));
+            add(p50, ours, peer, load -> load.percentileMillis(50));
+            add(p99, ours, peer, load -> load.percentileMillis(99));
             addCost(p99, ours);
         }
     }
@@ -75,9 +76,9 @@ public final class FigureCollector {
      * Returns whether a load is valid: sent at the intended rate and without failures. If it is
      * not, marks {@code target} as not measured.
      */
-    public boolean checkValid(Target target, MeasuredLoad load) {
+    public boolean checkValid(FigureTarget target, MeasuredLoad load) {
         LoadResult result = load.result();
-        if (!result.counts()) {
+        if (!result.wasSentAsPlanned()) {
             markMissing(
                     target,
                     String.format(
@@ -90,18 +91,18 @@ public final class FigureCollector {
                     "%d of %d requests failed: %s"
                             .formatted(result.failed(), result.sent(), result.statuses()));
         }
-        return result.counts() && result.failed() == 0;
+        return result.wasSentAsPlanned() && result.failed() == 0;
     }
 
     /** Adds the CPU time of the platform and of the generator per request. */
-    public void addCost(Target target, MeasuredLoad loaded) {
-        of(target).cpu.add(loaded.cpuMicros());
-        of(target).generator.add(loaded.result().generatorMicros());
+    public void addCost(FigureTarget target, MeasuredLoad loaded) {
+        seriesOf(target).cpu.add(loaded.cpuMicros());
+        seriesOf(target).generator.add(loaded.result().generatorMicros());
     }
 
     /** Marks a figure as not measured, even if some rounds have it. */
-    public void markMissing(Target target, String reason) {
-        of(target).reasons.add(reason);
+    public void markMissing(FigureTarget target, String reason) {
+        seriesOf(target).reasons.add(reason);
     }
 
     /** Marks all figures without a round as not measured. */
@@ -121,15 +122,15 @@ public final class FigureCollector {
         List<Figure> figures = declaration.targets().stream().map(this::figure).toList();
         return new BenchmarkResult(
                 declaration.name(),
-                declaration.what(),
+                declaration.description(),
                 declaration.peer(),
-                declaration.how(),
+                declaration.method(),
                 figures,
                 List.copyOf(notes));
     }
 
-    private Figure figure(Target target) {
-        Series found = of(target);
+    private Figure figure(FigureTarget target) {
+        Series found = seriesOf(target);
         // If the peer failed in a round, there is no comparison.
         boolean paired = found.peers.size() == found.rounds.size();
         return new Figure(
@@ -144,7 +145,7 @@ public final class FigureCollector {
                 String.join("; ", found.reasons));
     }
 
-    private Series of(Target target) {
+    private Series seriesOf(FigureTarget target) {
         Series found = series.get(target.name());
         if (found == null) {
             throw new IllegalArgumentException(

@@ -18,7 +18,7 @@ public final class MaxRateSearch {
     private static final Duration LOAD_TIME = Duration.ofSeconds(4);
     private static final int MAX_STEPS = 16;
 
-    private final Trial trial;
+    private final BenchmarkRun trial;
     private final String name;
     private final URI target;
     private final double limitMillis;
@@ -34,7 +34,7 @@ public final class MaxRateSearch {
      * @param limitMillis highest 99th percentile of the latency for a rate that is held
      */
     public MaxRateSearch(
-            Trial trial,
+            BenchmarkRun trial,
             String name,
             URI target,
             double first,
@@ -64,7 +64,7 @@ public final class MaxRateSearch {
     }
 
     /** Adds the cost of a request at the highest rate held in the last round. */
-    public void addCost(Target held) {
+    public void addCost(FigureTarget held) {
         MeasuredLoad load = best;
         if (load != null) {
             trial.figures().addCost(held, load);
@@ -78,7 +78,8 @@ public final class MaxRateSearch {
         MeasuredLoad loaded =
                 trial.load(name, target, rate, LOAD_TIME, n -> plan.apply(offset + n));
         sent += loaded.result().sent();
-        boolean holds = loaded.result().held() && loaded.result().millis(99) <= limitMillis;
+        boolean holds =
+                loaded.result().heldRate() && loaded.result().percentileMillis(99) <= limitMillis;
         if (holds) {
             best = loaded;
         }

@@ -7,10 +7,11 @@ import java.util.Locale;
 /**
  * The result of a load with the CPU time that it cost.
  *
- * @param busy utilisation of all processors, 0 to 1, including the generator and other processes
- * @param compiling share of the platform's CPU time used by its compilers, 0 to 1
+ * @param busyShare utilisation of all processors, 0 to 1, including the generator and other
+ *     processes
+ * @param compilerShare share of the platform's CPU time used by its compilers, 0 to 1
  */
-public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double compiling) {
+public record MeasuredLoad(LoadResult result, CpuTime cpu, double busyShare, double compilerShare) {
 
     /** CPU time of all processes of the platform per request, in microseconds. */
     public double cpuMicros() {
@@ -22,8 +23,8 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
         return cpu.breakdown(1e3 * Math.max(1, result.sent()));
     }
 
-    public double millis(double percent) {
-        return result.millis(percent);
+    public double percentileMillis(double percent) {
+        return result.percentileMillis(percent);
     }
 
     void print(String what) {
@@ -32,11 +33,11 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
                 "    %-28s %,7.0f/s  p50 %.2f ms  p99 %.2f ms  %d failed  %.0f µs CPU (%.0f %% compiling), generator %.0f%s%n",
                 what,
                 result.intendedRate(),
-                result.millis(50),
-                result.millis(99),
+                result.percentileMillis(50),
+                result.percentileMillis(99),
                 result.failed(),
                 cpuMicros(),
-                100 * compiling(),
+                100 * compilerShare(),
                 result.generatorMicros(),
                 remark());
     }
@@ -45,6 +46,6 @@ public record MeasuredLoad(LoadResult result, CpuTime cpu, double busy, double c
         if (result.failed() > 0) {
             return "  " + result.statuses();
         }
-        return result.held() ? "" : "  not held";
+        return result.heldRate() ? "" : "  not held";
     }
 }

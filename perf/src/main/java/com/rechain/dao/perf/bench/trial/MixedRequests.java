@@ -2,7 +2,7 @@ package com.rechain.dao.perf.bench.trial;
 
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class MixedRequests {
     private long created;
     private long signedIn;
 
-    private MixedRequests(Space space, List<SignedIn> members, List<UUID> proposals) {
+    private MixedRequests(LoadTestSpace space, List<SignedIn> members, List<UUID> proposals) {
         this.members = members;
         list = PlannedRequest.get(space.proposalsPath()).ofKind("list");
         votes = new BallotRequests(members, proposals);
@@ -33,7 +33,7 @@ public final class MixedRequests {
                         .formatted(space.id(), Instant.now().plus(Duration.ofHours(6)));
     }
 
-    public static MixedRequests of(Space space) {
+    public static MixedRequests of(LoadTestSpace space) {
         List<SignedIn> members = space.registerMembers(MEMBERS);
         return new MixedRequests(space, members, space.openProposals(PROPOSALS));
     }
@@ -87,7 +87,7 @@ public final class MixedRequests {
     }
 
     public static PlannedRequest login(SignedIn member) {
-        return PlannedRequest.post("/api/v1/auth/login", Space.credentials(member.handle()))
+        return PlannedRequest.post("/api/v1/auth/login", LoadTestSpace.credentials(member.handle()))
                 .ofKind("login");
     }
 }

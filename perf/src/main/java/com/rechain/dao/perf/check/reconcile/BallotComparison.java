@@ -16,20 +16,20 @@ import java.util.stream.Stream;
  * Checks ballots: every acknowledged one is stored once, no refused one is stored, and the counters
  * match a recount.
  */
-record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> writes) {
+record BallotComparison(StoredWrites ledger, Mismatches mismatches, List<RequestLine> writes) {
 
     void compare(Collection<String> proposals, List<Event> events) {
-        List<Ledger.Ballot> ballots = ledger.ballots(proposals);
+        List<StoredWrites.Ballot> ballots = ledger.ballots(proposals);
         requireAcknowledged(ballots);
         new WriteAudit("ballot", writes, mismatches)
                 .requireNoOthers(
-                        ballots.stream().map(Ledger.Ballot::pair).toList(), RequestLine::id);
+                        ballots.stream().map(StoredWrites.Ballot::pair).toList(), RequestLine::id);
         compareDerived(proposals, ballots, events);
     }
 
     /** Checks that counters and events follow from the stored ballots. */
     void compareDerived(
-            Collection<String> proposals, List<Ledger.Ballot> ballots, List<Event> events) {
+            Collection<String> proposals, List<StoredWrites.Ballot> ballots, List<Event> events) {
         compareCounters(proposals, ballots);
         mismatches.countChecked("ballots", ballots.size());
         List<String> effects = ballots.stream().flatMap(BallotComparison::effects).toList();
@@ -38,12 +38,12 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
         recorded.requireNoOthers(effects, mismatches);
     }
 
-    private void requireAcknowledged(List<Ledger.Ballot> ballots) {
-        Map<String, Ledger.Ballot> byPair =
+    private void requireAcknowledged(List<StoredWrites.Ballot> ballots) {
+        Map<String, StoredWrites.Ballot> byPair =
                 ballots.stream()
-                        .collect(Collectors.toMap(Ledger.Ballot::pair, Function.identity()));
+                        .collect(Collectors.toMap(StoredWrites.Ballot::pair, Function.identity()));
         for (RequestLine write : writes) {
-            Ledger.Ballot ballot = byPair.get(write.id());
+            StoredWrites.Ballot ballot = byPair.get(write.id());
             if (write.acknowledged()) {
                 mismatches.require(
                         ballot != null
@@ -58,18 +58,18 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
         }
     }
 
-    private void compareCounters(Collection<String> proposals, List<Ledger.Ballot> ballots) {
-        Map<String, List<Ledger.Ballot>> byProposal =
-                ballots.stream().collect(Collectors.groupingBy(Ledger.Ballot::proposal));
+    private void compareCounters(Collection<String> proposals, List<StoredWrites.Ballot> ballots) {
+        Map<String, List<StoredWrites.Ballot>> byProposal =
+                ballots.stream().collect(Collectors.groupingBy(StoredWrites.Ballot::proposal));
         for (String proposal : proposals) {
-            Map<String, Ledger.Counter> recount = new TreeMap<>();
-            for (Ledger.Ballot ballot : byProposal.getOrDefault(proposal, List.of())) {
+            Map<String, StoredWrites.Counter> recount = new TreeMap<>();
+            for (StoredWrites.Ballot ballot : byProposal.getOrDefault(proposal, List.of())) {
                 recount.merge(
                         ballot.choice(),
-                        new Ledger.Counter(ballot.choice(), 1, ballot.weight()),
+                        new StoredWrites.Counter(ballot.choice(), 1, ballot.weight()),
                         BallotComparison::sum);
             }
-            Map<String, Ledger.Counter> counted = new TreeMap<>(ledger.counters(proposal));
+            Map<String, StoredWrites.Counter> counted = new TreeMap<>(ledger.counters(proposal));
             counted.values().removeIf(counter -> counter.ballots() == 0);
             mismatches.require(
                     counted.equals(recount),
@@ -81,12 +81,13 @@ record BallotComparison(Ledger ledger, Mismatches mismatches, List<RequestLine> 
         mismatches.countChecked("tallies", proposals.size());
     }
 
-    private static Ledger.Counter sum(Ledger.Counter one, Ledger.Counter other) {
+    private static StoredWrites.Counter sum(StoredWrites.Counter one, StoredWrites.Counter other) {
         BigInteger weight = new BigInteger(one.weight()).add(new BigInteger(other.weight()));
-        return new Ledger.Counter(one.choice(), one.ballots() + other.ballots(), weight.toString());
+        return new StoredWrites.Counter(
+                one.choice(), one.ballots() + other.ballots(), weight.toString());
     }
 
-    private static Stream<String> effects(Ledger.Ballot ballot) {
+    private static Stream<String> effects(StoredWrites.Ballot ballot) {
         return IntStream.rangeClosed(1, ballot.revision())
                 .mapToObj(revision -> ballot.pair() + "/" + revision);
     }

@@ -67,10 +67,10 @@ public final class EventLog {
      * @throws IllegalStateException when the outboxes are not empty within a minute
      */
     public List<Event> awaitAllEvents(Connection primary) {
-        if (!Await.until(RELAY_LIMIT, () -> Sql.on(primary).number(WAITING) == 0)) {
+        if (!Await.until(RELAY_LIMIT, () -> Sql.on(primary).queryLong(WAITING) == 0)) {
             throw new IllegalStateException(
                     "%d events are still in the outboxes a minute after the run"
-                            .formatted(Sql.on(primary).number(WAITING)));
+                            .formatted(Sql.on(primary).queryLong(WAITING)));
         }
         List<Event> events = new ArrayList<>();
         read(record -> event(record).ifPresent(events::add));

@@ -15,7 +15,7 @@ final class Mismatches {
 
     private final Map<String, Long> checked = new TreeMap<>();
     private final List<String> mismatches = new ArrayList<>();
-    private long count;
+    private long mismatchCount;
 
     void countChecked(String what, long amount) {
         checked.merge(what, amount, Long::sum);
@@ -24,7 +24,7 @@ final class Mismatches {
     /** Records a mismatch if {@code holds} is false. */
     void require(boolean holds, String sentence, @Nullable Object... values) {
         if (!holds) {
-            count++;
+            mismatchCount++;
             if (mismatches.size() < MAX_LISTED) {
                 mismatches.add(sentence.formatted(values));
             }
@@ -32,6 +32,6 @@ final class Mismatches {
     }
 
     Reconciliation reconciliation() {
-        return new Reconciliation(checked, mismatches, count);
+        return new Reconciliation(checked, mismatches, mismatchCount);
     }
 }

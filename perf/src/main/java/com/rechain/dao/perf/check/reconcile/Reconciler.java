@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  * response may be stored or not; every other write must match its response.
  */
 public final class Reconciler {
-    private final Ledger ledger;
+    private final StoredWrites ledger;
     private final List<Event> events;
     private final Mismatches mismatches = new Mismatches();
 
-    public Reconciler(Ledger ledger, List<Event> events) {
+    public Reconciler(StoredWrites ledger, List<Event> events) {
         this.ledger = ledger;
         this.events = List.copyOf(events);
     }
@@ -48,25 +48,26 @@ public final class Reconciler {
     }
 
     private void checkRegistrations(String prefix, List<RequestLine> writes) {
-        List<Ledger.Account> accounts = ledger.accounts(prefix);
+        List<StoredWrites.Account> accounts = ledger.accounts(prefix);
         new WriteAudit("account", writes, mismatches).compare(accounts);
         requireOneEventEach(
-                "user.registered.v1", accounts.stream().map(Ledger.Account::id).toList());
+                "user.registered.v1", accounts.stream().map(StoredWrites.Account::id).toList());
     }
 
     private void checkProposals(String prefix, String space, List<RequestLine> writes) {
-        List<Ledger.Proposal> stored = ledger.proposals(prefix);
-        Map<String, Ledger.Proposal> byId =
-                stored.stream().collect(Collectors.toMap(Ledger.Proposal::id, Function.identity()));
+        List<StoredWrites.Proposal> stored = ledger.proposals(prefix);
+        Map<String, StoredWrites.Proposal> byId =
+                stored.stream()
+                        .collect(Collectors.toMap(StoredWrites.Proposal::id, Function.identity()));
         new WriteAudit("proposal", ofStep("draft", writes), mismatches).compare(stored);
         ofStep("publish", writes).forEach(write -> checkPublished(write, byId.get(write.id())));
         requireOneEventEach(
                 "proposal.published.v1",
                 stored.stream()
-                        .filter(Ledger.Proposal::published)
-                        .map(Ledger.Proposal::id)
+                        .filter(StoredWrites.Proposal::published)
+                        .map(StoredWrites.Proposal::id)
                         .toList());
-        Ledger.Numbers numbers = ledger.numbers(space);
+        StoredWrites.Numbers numbers = ledger.numbers(space);
         mismatches.require(
                 numbers.last() == numbers.highest() && numbers.last() >= numbers.proposals(),
                 "the space counts to number %d, its proposals to %d, and there are %d of them",
@@ -75,7 +76,7 @@ public final class Reconciler {
                 numbers.proposals());
     }
 
-    private void checkPublished(RequestLine write, Ledger.@Nullable Proposal proposal) {
+    private void checkPublished(RequestLine write, StoredWrites.@Nullable Proposal proposal) {
         boolean published = proposal != null && proposal.published();
         mismatches.require(
                 published || !write.acknowledged(),
@@ -89,9 +90,9 @@ public final class Reconciler {
     }
 
     private void checkFiles(String space, List<RequestLine> writes) {
-        List<Ledger.File> files = ledger.files(space);
+        List<StoredWrites.File> files = ledger.files(space);
         new WriteAudit("file", writes, mismatches).compare(files);
-        long bytes = files.stream().mapToLong(Ledger.File::bytes).sum();
+        long bytes = files.stream().mapToLong(StoredWrites.File::bytes).sum();
         long counted = ledger.usedBytes(space);
         mismatches.require(
                 counted == bytes,

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param kind such as {@code file}, for the messages
  */
 record WriteAudit(String kind, List<RequestLine> writes, Mismatches mismatches) {
-    void compare(List<? extends Ledger.Stored> stored) {
-        Map<String, List<Ledger.Stored>> byContent =
-                stored.stream().collect(Collectors.groupingBy(Ledger.Stored::content));
+    void compare(List<? extends StoredWrites.Stored> stored) {
+        Map<String, List<StoredWrites.Stored>> byContent =
+                stored.stream().collect(Collectors.groupingBy(StoredWrites.Stored::content));
         for (RequestLine write : writes) {
-            List<Ledger.Stored> found = byContent.getOrDefault(write.content(), List.of());
+            List<StoredWrites.Stored> found = byContent.getOrDefault(write.content(), List.of());
             boolean once =
                     found.size() == 1
                             && found.getFirst().id().equals(write.id())
@@ -31,7 +31,8 @@ record WriteAudit(String kind, List<RequestLine> writes, Mismatches mismatches) 
                     write.id(),
                     found);
         }
-        requireNoOthers(stored.stream().map(Ledger.Stored::content).toList(), RequestLine::content);
+        requireNoOthers(
+                stored.stream().map(StoredWrites.Stored::content).toList(), RequestLine::content);
         mismatches.countChecked(kind + "s", stored.size());
     }
 

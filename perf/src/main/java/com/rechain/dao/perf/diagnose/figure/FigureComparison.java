@@ -30,7 +30,7 @@ public record FigureComparison(Figures run, Figures healthy) {
     }
 
     /** A figure as a line of text, with the healthy one if there is one. */
-    public String sentence(String what, String name, String unit) {
+    public String evidenceLine(String what, String name, String unit) {
         String now = what + ": " + number(current(name)) + unit;
         return healthy.has(name) ? now + " (healthy: " + number(healthy(name)) + unit + ")" : now;
     }

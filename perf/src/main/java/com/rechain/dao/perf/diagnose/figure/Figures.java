@@ -48,7 +48,7 @@ public final class Figures {
      * The middle parts of all names with this prefix and suffix: the services for {@code ("",
      * ".cpu_us")}, the tables for {@code ("replica.scan.", "")}.
      */
-    public List<String> between(String prefix, String suffix) {
+    public List<String> namesBetween(String prefix, String suffix) {
         return values.keySet().stream()
                 .filter(name -> name.length() > prefix.length() + suffix.length())
                 .filter(name -> name.startsWith(prefix) && name.endsWith(suffix))

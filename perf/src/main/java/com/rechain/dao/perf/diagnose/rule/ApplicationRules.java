@@ -15,7 +15,7 @@ public final class ApplicationRules {
      * whereas a leak grows with the requests.
      */
     public static Stream<Finding> leak(FigureComparison figures) {
-        return Excess.grown(figures, ".heap_growth_kb", 3, 8 * 1_024)
+        return ThresholdBreach.grown(figures, ".heap_growth_kb", 3, 8 * 1_024)
                 .filter(service -> service.current(".heap_growth_kb_per_request") >= 2)
                 .map(service ->
                         service.finding(
@@ -34,7 +34,7 @@ public final class ApplicationRules {
      * least 256 KB more. No response is that large, so the payload cannot explain it.
      */
     public static Stream<Finding> allocation(FigureComparison figures) {
-        return Excess.overHealthy(figures, ".alloc_kb", 4, 256)
+        return ThresholdBreach.overHealthy(figures, ".alloc_kb", 4, 256)
                 .map(service ->
                         service.finding(
                                 Cause.ALLOCATION_STORM,
@@ -51,7 +51,7 @@ public final class ApplicationRules {
      * is new work. If garbage collection is the cause, a memory finding explains this one.
      */
     public static Stream<Finding> cpu(FigureComparison figures) {
-        return Excess.overHealthy(figures, ".cpu_us", 2, 500)
+        return ThresholdBreach.overHealthy(figures, ".cpu_us", 2, 500)
                 .map(service ->
                         service.finding(
                                 Cause.CPU_IN_HANDLER,

@@ -25,7 +25,7 @@ public final class CacheRule implements Rule {
 
     @Override
     public Stream<Finding> findings(FigureComparison figures) {
-        return figures.run().between("", ".gets").stream()
+        return figures.run().namesBetween("", ".gets").stream()
                 .filter(cache -> figures.current(cache + ".gets") >= MIN_READS)
                 .filter(cache -> figures.healthy().has(cache + ".hit"))
                 .flatMap(cache ->
@@ -82,19 +82,19 @@ public final class CacheRule implements Rule {
                 cache,
                 lost / MIN_HIT_RATE_RISE * Math.sqrt(figures.current(cache + ".gets") / MIN_READS),
                 List.of(
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "share of reads of " + cache + " answered in the process",
                                 cache + ".hit",
                                 ""),
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "share of reads that loaded from the database",
                                 cache + ".loaded",
                                 ""),
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "share of reads without a load in the first third of the run",
                                 cache + ".kept_early",
                                 ""),
-                        figures.sentence("in the last third", cache + ".kept_late", ""),
-                        figures.sentence("most entries in the process", cache + ".size", "")));
+                        figures.evidenceLine("in the last third", cache + ".kept_late", ""),
+                        figures.evidenceLine("most entries in the process", cache + ".size", "")));
     }
 }

@@ -18,7 +18,7 @@ public final class DatabaseRules {
      * Names the table if the server counts by table.
      */
     public static Stream<Finding> missingIndex(FigureComparison figures) {
-        return Excess.grown(figures, ".scanned", 10, 100)
+        return ThresholdBreach.grown(figures, ".scanned", 10, 100)
                 .filter(server -> server.current(".scanned_per_s") >= 5_000)
                 .map(server ->
                         server.findingAt(
@@ -39,7 +39,7 @@ public final class DatabaseRules {
      * this one.
      */
     public static Stream<Finding> statements(FigureComparison figures) {
-        return Excess.overHealthy(figures, ".statements", 2, 1)
+        return ThresholdBreach.overHealthy(figures, ".statements", 2, 1)
                 .map(pool ->
                         pool.finding(
                                 Cause.N_PLUS_ONE,
@@ -56,7 +56,7 @@ public final class DatabaseRules {
      * A batch commits in a few milliseconds, so commits cannot explain such waits.
      */
     public static Stream<Finding> rowLocks(FigureComparison figures) {
-        return Excess.grown(figures, ".lock_ms_per_s", 5, 50)
+        return ThresholdBreach.grown(figures, ".lock_ms_per_s", 5, 50)
                 .filter(server -> server.subject().equals("primary"))
                 .map(server ->
                         server.finding(
@@ -67,7 +67,7 @@ public final class DatabaseRules {
                                         " ms"),
                                 server.evidenceLine(
                                         "waits for a row lock per second", ".lock_waits", ""),
-                                figures.sentence(
+                                figures.evidenceLine(
                                         "response time of voting-service",
                                         "voting-service.served_ms",
                                         " ms")));
@@ -79,7 +79,7 @@ public final class DatabaseRules {
      * twice as large.
      */
     public static Stream<Finding> pool(FigureComparison figures) {
-        return Excess.grown(figures, ".pool_wait_ms", 3, 1)
+        return ThresholdBreach.grown(figures, ".pool_wait_ms", 3, 1)
                 .map(pool ->
                         pool.finding(
                                 Cause.POOL_TOO_SMALL,
@@ -95,14 +95,14 @@ public final class DatabaseRules {
 
     private static String table(FigureComparison figures, String server) {
         String scans = server + ".scan.";
-        return figures.run().between(scans, "").stream()
+        return figures.run().namesBetween(scans, "").stream()
                 .max(
                         Comparator.comparingDouble(table ->
                                 figures.current(scans + table) - figures.healthy(scans + table)))
                 .orElse(server);
     }
 
-    private static String queue(Excess pool) {
+    private static String queue(ThresholdBreach pool) {
         int size = Math.max(1, (int) pool.current(".pool_size"));
         double load = Math.min(pool.current(".pool_active"), 0.99 * size);
         ErlangC current = new ErlangC(size, load);

@@ -20,7 +20,7 @@ public final class DigestRule implements Rule {
 
     @Override
     public Stream<Finding> findings(FigureComparison figures) {
-        return figures.run().between("statement.", ".time_share").stream()
+        return figures.run().namesBetween("statement.", ".time_share").stream()
                 .flatMap(statement -> findings(figures, statement).stream());
     }
 
@@ -28,19 +28,19 @@ public final class DigestRule implements Rule {
         String prefix = "statement." + statement + ".";
         List<String> evidence =
                 List.of(
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "share of the time of all expensive statements",
                                 prefix + "time_share",
                                 ""),
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "rows examined for each row returned",
                                 prefix + "examined_per_sent",
                                 ""),
-                        figures.sentence(
+                        figures.evidenceLine(
                                 "share of its executions without an index",
                                 prefix + "without_index",
                                 ""),
-                        figures.sentence("times sent per request", prefix + "per_request", ""));
+                        figures.evidenceLine("times sent per request", prefix + "per_request", ""));
         List<Finding> findings = new ArrayList<>();
         double examined = figures.current(prefix + "examined_per_sent");
         if (figures.current(prefix + "time_share") >= SHARE

@@ -15,7 +15,7 @@ public final class InfrastructureRules {
      * percentile above the median.
      */
     public static Stream<Finding> cpuQuota(FigureComparison figures) {
-        return Excess.over(figures, ".throttled", 0.05)
+        return ThresholdBreach.over(figures, ".throttled", 0.05)
                 .map(service ->
                         service.finding(
                                 Cause.CPU_QUOTA,
@@ -33,7 +33,7 @@ public final class InfrastructureRules {
      * and 3 ms more. Busy processors have the same effect; then another finding explains this one.
      */
     public static Stream<Finding> network(FigureComparison figures) {
-        return Excess.overHealthy(figures, ".hop_ms", 3, 3)
+        return ThresholdBreach.overHealthy(figures, ".hop_ms", 3, 3)
                 .map(service ->
                         service.findingAt(
                                 "gateway to " + service.subject(),
@@ -43,7 +43,7 @@ public final class InfrastructureRules {
                                         ".hop_ms", " ms"),
                                 service.evidenceLine(
                                         "response time of the service", ".served_ms", " ms"),
-                                figures.sentence("processors busy", "host.cpu", "")));
+                                figures.evidenceLine("processors busy", "host.cpu", "")));
     }
 
     /**
@@ -51,7 +51,7 @@ public final class InfrastructureRules {
      * read from the primary.
      */
     public static Stream<Finding> replica(FigureComparison figures) {
-        return Excess.over(figures, ".replica_lag_s", 2)
+        return ThresholdBreach.over(figures, ".replica_lag_s", 2)
                 .limit(1)
                 .map(service ->
                         service.findingAt(
@@ -63,13 +63,13 @@ public final class InfrastructureRules {
                                         "share of its reads on the primary",
                                         ".reads_at_primary",
                                         ""),
-                                figures.sentence(
+                                figures.evidenceLine(
                                         "CPU used by the primary", "primary.cores", " cores")));
     }
 
     /** Finds a consumer lag that is ten times that of a healthy run, and 1,000 events more. */
     public static Stream<Finding> consumers(FigureComparison figures) {
-        return Excess.grown(figures, ".consumer_lag", 10, 1_000)
+        return ThresholdBreach.grown(figures, ".consumer_lag", 10, 1_000)
                 .map(service ->
                         service.finding(
                                 Cause.CONSUMERS_BEHIND,

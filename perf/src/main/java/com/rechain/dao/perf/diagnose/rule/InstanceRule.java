@@ -26,7 +26,7 @@ public final class InstanceRule implements Rule {
         String prefix = service + ".instance.";
         UnaryOperator<String> responseTime = instance -> prefix + instance + ".served_ms";
         List<String> instances =
-                figures.run().between(prefix, ".served_ms").stream()
+                figures.run().namesBetween(prefix, ".served_ms").stream()
                         .filter(instance -> figures.current(responseTime.apply(instance)) > 0)
                         .sorted(
                                 Comparator.comparingDouble(
@@ -47,7 +47,7 @@ public final class InstanceRule implements Rule {
         List<String> evidence =
                 Stream.of(slowest, fastest)
                         .map(one ->
-                                figures.sentence(
+                                figures.evidenceLine(
                                         "response time of " + one, responseTime.apply(one), " ms"))
                         .toList();
         return Stream.of(

@@ -35,14 +35,14 @@ public final class MachineRule implements Rule {
                         "machine",
                         busy / BUSY,
                         List.of(
-                                figures.sentence("processors busy", "host.cpu", ""),
+                                figures.evidenceLine("processors busy", "host.cpu", ""),
                                 String.format(
                                         Locale.ROOT,
                                         "M/M/%d at that utilisation: a request waits %.1f times"
                                                 + " as long as it is processed",
                                         processors,
                                         wait),
-                                figures.sentence("requests per second", "requests", ""),
+                                figures.evidenceLine("requests per second", "requests", ""),
                                 curve(figures))));
     }
 
@@ -63,11 +63,11 @@ public final class MachineRule implements Rule {
                         "machine",
                         figures.current("host.disk") / BUSY,
                         List.of(
-                                figures.sentence(
+                                figures.evidenceLine(
                                         "share of the time that the busiest disk worked",
                                         "host.disk",
                                         ""),
-                                figures.sentence(
+                                figures.evidenceLine(
                                         "fsyncs per second on the primary",
                                         "primary.fsyncs",
                                         ""))));

@@ -20,7 +20,7 @@ public final class RedisRule implements Rule {
 
     @Override
     public Stream<Finding> findings(FigureComparison figures) {
-        return figures.run().between("", ".redis_ms").stream()
+        return figures.run().namesBetween("", ".redis_ms").stream()
                 .filter(service ->
                         isSlow(figures, service)
                                 || figures.grew(service + ".redis_failed", 2, FAILED))
@@ -37,9 +37,11 @@ public final class RedisRule implements Rule {
                 service,
                 Math.max(slowness, figures.excess(failures, 2, FAILED)),
                 List.of(
-                        figures.sentence("average call to Redis from " + service, latency, " ms"),
-                        figures.sentence("share of failed calls", failures, ""),
-                        figures.sentence("share of the time that Redis worked", "redis.busy", "")));
+                        figures.evidenceLine(
+                                "average call to Redis from " + service, latency, " ms"),
+                        figures.evidenceLine("share of failed calls", failures, ""),
+                        figures.evidenceLine(
+                                "share of the time that Redis worked", "redis.busy", "")));
     }
 
     private static boolean isSlow(FigureComparison figures, String service) {

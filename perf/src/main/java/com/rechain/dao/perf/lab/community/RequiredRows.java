@@ -23,7 +23,7 @@ public final class RequiredRows {
         long rows =
                 wanted == 0
                         ? 0
-                        : Sql.opening(platform::primary).number("SELECT COUNT(*) FROM " + table);
+                        : Sql.opening(platform::primary).queryLong("SELECT COUNT(*) FROM " + table);
         if (rows < wanted) {
             throw new UsageException(
                     "%s at scale %s needs %d rows in %s, but there are %d: run ./dao up and ./dao perf seed, then this test with --url."

@@ -85,7 +85,7 @@ final class Charts {
         // The last line is drawn on top.
         return List.of(
                 new Series("due", "/s", due),
-                data.load().perSecond("sent", slot -> cell.scenario().leads(slot.step())),
+                data.load().perSecond("sent", slot -> cell.scenario().isMainStep(slot.step())),
                 data.load().goodput());
     }
 
@@ -98,7 +98,7 @@ final class Charts {
 
     private static List<Series> errors(RunData data) {
         return data.load().statuses().keySet().stream()
-                .filter(status -> !RequestCounts.good(new Slot(0, "", status)))
+                .filter(status -> !RequestCounts.isSuccess(new Slot(0, "", status)))
                 .map(status ->
                         data.load()
                                 .perSecond(

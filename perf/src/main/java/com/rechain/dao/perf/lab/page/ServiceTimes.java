@@ -27,9 +27,9 @@ final class ServiceTimes {
 
     /** The kinds of work that took the most time during the run. */
     static List<Work> of(ObservedSeries seen) {
-        Map<String, Map<String, Double>> first = seen.seconds().getFirst().sources();
+        Map<String, Map<String, Double>> first = seen.observations().getFirst().sources();
         List<Work> spans = new ArrayList<>();
-        seen.seconds()
+        seen.observations()
                 .getLast()
                 .sources()
                 .forEach((source, after) ->

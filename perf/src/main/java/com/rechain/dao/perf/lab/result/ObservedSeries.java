@@ -31,7 +31,7 @@ public final class ObservedSeries {
     }
 
     /** All observations in chronological order; at least two. */
-    public List<Observation> seconds() {
+    public List<Observation> observations() {
         return seconds;
     }
 

@@ -19,9 +19,9 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
         return slots.isEmpty() ? 0 : slots.lastKey().second() + 1;
     }
 
-    /** The number of requests of the scenario's main step (see {@link Scenario#leads}). */
+    /** The number of requests of the scenario's main step (see {@link Scenario#isMainStep}). */
     public long sent() {
-        return count(slot -> scenario.leads(slot.step()));
+        return count(slot -> scenario.isMainStep(slot.step()));
     }
 
     public long count(Predicate<Slot> filter) {
@@ -43,7 +43,7 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
     public Histogram latency(Predicate<Slot> filter) {
         Histogram all = new Histogram(2);
         for (Map.Entry<Slot, Histogram> entry : slots.entrySet()) {
-            if (good(entry.getKey()) && filter.test(entry.getKey())) {
+            if (isSuccess(entry.getKey()) && filter.test(entry.getKey())) {
                 all.add(entry.getValue());
             }
         }
@@ -77,15 +77,15 @@ public record RequestCounts(Scenario scenario, SortedMap<Slot, Histogram> slots)
 
     /** Successful requests of the main step, by the second in which they were sent. */
     public Series goodput() {
-        return perSecond("successful", slot -> good(slot) && scenario.leads(slot.step()));
+        return perSecond("successful", slot -> isSuccess(slot) && scenario.isMainStep(slot.step()));
     }
 
-    public static boolean good(Slot slot) {
+    public static boolean isSuccess(Slot slot) {
         return slot.status() / 100 == 2 || slot.status() == 304;
     }
 
     /** Whether the requests were refused because of overload (429 or 503). */
-    public static boolean turnedAway(Slot slot) {
+    public static boolean isOverloadRefusal(Slot slot) {
         return slot.status() == REFUSED || slot.status() == UNAVAILABLE;
     }
 }

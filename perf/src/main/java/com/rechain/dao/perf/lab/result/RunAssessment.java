@@ -48,8 +48,9 @@ public record RunAssessment(LoadCase loadCase, Bands bands) {
 
     public long errors(RequestCounts load) {
         return load.count(slot ->
-                !RequestCounts.good(slot)
-                        && !(loadCase.type().mayBeRefused() && RequestCounts.turnedAway(slot)));
+                !RequestCounts.isSuccess(slot)
+                        && !(loadCase.type().mayBeRefused()
+                                && RequestCounts.isOverloadRefusal(slot)));
     }
 
     private void addGoalVerdicts(
@@ -98,7 +99,7 @@ public record RunAssessment(LoadCase loadCase, Bands bands) {
     }
 
     private double mainStepMillis(RequestCounts load, double percent) {
-        return load.latency(slot -> loadCase.scenario().leads(slot.step()))
+        return load.latency(slot -> loadCase.scenario().isMainStep(slot.step()))
                         .getValueAtPercentile(percent)
                 / 1e3;
     }

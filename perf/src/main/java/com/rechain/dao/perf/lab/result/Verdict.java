@@ -22,7 +22,7 @@ public record Verdict(
         double target,
         @Nullable Double warning,
         @Nullable Double critical,
-        Band.Place place) {
+        Band.LimitRange place) {
 
     static Verdict band(String name, String unit, double measured, Band band) {
         return new Verdict(
@@ -34,20 +34,22 @@ public record Verdict(
                 band.target(),
                 band.warning(),
                 band.critical(),
-                band.of(measured));
+                band.rangeOf(measured));
     }
 
     static Verdict atMost(String name, String unit, double measured, double goal) {
-        Band.Place place = measured <= goal ? Band.Place.TARGET : Band.Place.ABOVE_TARGET;
+        Band.LimitRange place =
+                measured <= goal ? Band.LimitRange.TARGET : Band.LimitRange.ABOVE_TARGET;
         return new Verdict(name, "goal", measured, unit, false, goal, null, null, place);
     }
 
     static Verdict atLeast(String name, String unit, double measured, double goal) {
-        Band.Place place = measured >= goal ? Band.Place.TARGET : Band.Place.ABOVE_TARGET;
+        Band.LimitRange place =
+                measured >= goal ? Band.LimitRange.TARGET : Band.LimitRange.ABOVE_TARGET;
         return new Verdict(name, "goal", measured, unit, true, goal, null, null, place);
     }
 
     public boolean alarming() {
-        return place == Band.Place.WARNING || place == Band.Place.CRITICAL;
+        return place == Band.LimitRange.WARNING || place == Band.LimitRange.CRITICAL;
     }
 }

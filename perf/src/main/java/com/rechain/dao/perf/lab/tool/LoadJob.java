@@ -52,7 +52,7 @@ public record LoadJob(
      */
     public static int callers(LoadCase loadCase) {
         int seconds = loadCase.scenario() == Scenario.UPLOAD ? MAX_UPLOAD_SECONDS : 1;
-        return Math.clamp((long) loadCase.peak() * seconds, MIN_CALLERS, MAX_CALLERS);
+        return Math.clamp((long) loadCase.peakRate() * seconds, MIN_CALLERS, MAX_CALLERS);
     }
 
     /** The log to which the tool writes one line for each request. */

@@ -15,11 +15,11 @@ import java.util.Map;
  *     for the top level
  * @param name its name in that section, such as {@code voting-service-1}
  */
-public record MetricSource(String section, String name, Reading reading) {
+public record MetricSource(String section, String name, MetricReader reading) {
     /**
      * Reads the current figures; none if the source no longer exists. Counters are absolute values.
      */
-    public interface Reading {
+    public interface MetricReader {
         Map<String, Double> read() throws IOException, InterruptedException;
     }
 

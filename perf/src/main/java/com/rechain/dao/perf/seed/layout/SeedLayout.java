@@ -55,7 +55,7 @@ public final class SeedLayout {
         return ids;
     }
 
-    public int spaces() {
+    public int spaceCount() {
         return 1 + Math.ceilDiv(size.proposals() - 1, PER_SPACE);
     }
 

@@ -25,7 +25,7 @@ public final class Turnout {
         between = Duration.between(proposal.readyAt(), until).dividedBy(proposal.votes() + 2L);
     }
 
-    public boolean votes(int member) {
+    public boolean castsBallot(int member) {
         return member < roll.inPerson() && rank(member) < proposal.votes();
     }
 
@@ -44,7 +44,7 @@ public final class Turnout {
     public Tally tally() {
         Tally tally = proposal.system().emptyTally(proposal.options().size());
         for (int member = 0; member < roll.size(); member++) {
-            if (votes(member)) {
+            if (castsBallot(member)) {
                 add(tally, member, weight(roll.voter(member)));
             }
         }

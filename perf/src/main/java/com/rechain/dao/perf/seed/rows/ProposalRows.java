@@ -57,7 +57,7 @@ public record ProposalRows(SeedLayout layout, RowSink sink, SeededOutcomes outco
                                 sink, "space_reference", "id, slug, name, visibility, version");
                 RowWriter numbers =
                         new RowWriter(sink, "proposal_number", "space_id, last_number")) {
-            for (int space = 0; space < layout.spaces(); space++) {
+            for (int space = 0; space < layout.spaceCount(); space++) {
                 UUID id = layout.ids().space(space);
                 references.row().id(id).text(UserRows.slug(space)).text(UserRows.name(space));
                 references.text("PUBLIC").number(0).end();

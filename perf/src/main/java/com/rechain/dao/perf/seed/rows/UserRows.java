@@ -81,7 +81,7 @@ public record UserRows(SeedLayout layout, RowSink sink) {
                                 "id, slug, name, about, visibility, status, created_by, created_at, updated_at, version");
                 RowWriter rosters =
                         new RowWriter(sink, "roster", "space_id, settled_through").after(spaces)) {
-            for (int space = 0; space < layout.spaces(); space++) {
+            for (int space = 0; space < layout.spaceCount(); space++) {
                 spaces.row().id(layout.ids().space(space)).text(slug(space)).text(name(space));
                 spaces.text("A space for load tests.").text("PUBLIC").text("ACTIVE");
                 spaces.id(layout.accountId(space, 0)).time(founded).time(founded).number(0).end();
@@ -103,7 +103,7 @@ public record UserRows(SeedLayout layout, RowSink sink) {
                                 sink,
                                 "weight_checkpoint",
                                 "space_id, account_id, effective_at, weight, source, set_by")) {
-            for (int space = 0; space < layout.spaces(); space++) {
+            for (int space = 0; space < layout.spaceCount(); space++) {
                 UUID spaceId = layout.ids().space(space);
                 UUID owner = layout.accountId(space, 0);
                 for (int member = 0; member < layout.members(space); member++) {
@@ -131,7 +131,7 @@ public record UserRows(SeedLayout layout, RowSink sink) {
                                 "delegation_part",
                                 "space_id, delegator_id, scope, effective_at, delegate_id, basis_points")) {
             writeLateDelegations(sets, parts);
-            for (int space = 1; space < layout.spaces(); space++) {
+            for (int space = 1; space < layout.spaceCount(); space++) {
                 Instant given = layout.joinedAt().plus(LATE);
                 UUID spaceId = layout.ids().space(space);
                 UUID last = null;

@@ -62,7 +62,7 @@ public final class VotingRows implements AutoCloseable {
     }
 
     public void write() throws SQLException {
-        for (int space = 0; space < layout.spaces(); space++) {
+        for (int space = 0; space < layout.spaceCount(); space++) {
             spaces.row().id(layout.ids().space(space)).text("PUBLIC").number(0).end();
         }
         for (int i = 0; i < layout.size().proposals(); i++) {
@@ -82,7 +82,7 @@ public final class VotingRows implements AutoCloseable {
             for (int member = 0; member < roll.size(); member++) {
                 EligibleVoter voter = roll.voter(member);
                 electorates.writeEntry(proposal.id(), voter);
-                if (turnout.votes(member)) {
+                if (turnout.castsBallot(member)) {
                     ballots.write(proposal, turnout, member, voter);
                     turnout.add(tally, member, Turnout.weight(voter));
                 }

@@ -14,8 +14,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FigureCollectorTest {
-    private static final Target RATE = Target.of("rate", "/s").atLeast(10).ratioAtLeast(0.5);
-    private static final Target OTHER = Target.of("other", "ms").atMost(1);
+    private static final FigureTarget RATE =
+            FigureTarget.of("rate", "/s").atLeast(10).ratioAtLeast(0.5);
+    private static final FigureTarget OTHER = FigureTarget.of("other", "ms").atMost(1);
 
     private final FigureCollector figures =
             new FigureCollector(BenchmarkDeclaration.of("row", "what", "peer", "how", RATE, OTHER));
@@ -57,7 +58,7 @@ class FigureCollectorTest {
 
     @Test
     void undeclaredFiguresAreRefused() {
-        assertThatThrownBy(() -> figures.add(Target.of("else", ""), 1))
+        assertThatThrownBy(() -> figures.add(FigureTarget.of("else", ""), 1))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -72,7 +73,7 @@ class FigureCollectorTest {
 
         figures.addLatency(RATE, OTHER, good, good);
         figures.addLatency(RATE, OTHER, good, bad);
-        figures.compare(OTHER, bad, good, MeasuredLoad::busy);
+        figures.compare(OTHER, bad, good, MeasuredLoad::busyShare);
 
         Figure p99 = figures.result().figures().getLast();
         assertThat(p99.rounds()).containsExactly(2.0).isEqualTo(p99.peerRounds());

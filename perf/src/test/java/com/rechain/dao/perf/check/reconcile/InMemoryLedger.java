@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A ledger in memory that a test fills. */
-final class InMemoryLedger implements Ledger {
+final class InMemoryLedger implements StoredWrites {
     final List<Revision> revisions = new ArrayList<>();
     final List<Account> accounts = new ArrayList<>();
     final List<Proposal> proposals = new ArrayList<>();

@@ -2,11 +2,11 @@ package com.rechain.dao.perf.check.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.perf.check.reconcile.Ledger.Account;
-import com.rechain.dao.perf.check.reconcile.Ledger.Ballot;
-import com.rechain.dao.perf.check.reconcile.Ledger.Counter;
-import com.rechain.dao.perf.check.reconcile.Ledger.Numbers;
-import com.rechain.dao.perf.check.reconcile.Ledger.Proposal;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.Account;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.Ballot;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.Counter;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.Numbers;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.Proposal;
 import com.rechain.dao.perf.request.RequestLine;
 import com.rechain.dao.perf.scenario.Scenario;
 import java.util.ArrayList;

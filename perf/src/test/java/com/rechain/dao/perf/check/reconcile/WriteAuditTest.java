@@ -2,7 +2,7 @@ package com.rechain.dao.perf.check.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.perf.check.reconcile.Ledger.File;
+import com.rechain.dao.perf.check.reconcile.StoredWrites.File;
 import com.rechain.dao.perf.request.RequestLine;
 import com.rechain.dao.perf.scenario.Scenario;
 import java.util.ArrayList;

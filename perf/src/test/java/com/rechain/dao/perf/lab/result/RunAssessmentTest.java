@@ -22,10 +22,10 @@ class RunAssessmentTest {
     void figuresAreRatedByTheLimits() {
         Band band = new Band(400, 800, 1600);
 
-        assertThat(band.of(400)).isEqualTo(Band.Place.TARGET);
-        assertThat(band.of(500)).isEqualTo(Band.Place.ABOVE_TARGET);
-        assertThat(band.of(801)).isEqualTo(Band.Place.WARNING);
-        assertThat(band.of(1601)).isEqualTo(Band.Place.CRITICAL);
+        assertThat(band.rangeOf(400)).isEqualTo(Band.LimitRange.TARGET);
+        assertThat(band.rangeOf(500)).isEqualTo(Band.LimitRange.ABOVE_TARGET);
+        assertThat(band.rangeOf(801)).isEqualTo(Band.LimitRange.WARNING);
+        assertThat(band.rangeOf(1601)).isEqualTo(Band.LimitRange.CRITICAL);
     }
 
     @Test

@@ -2,7 +2,7 @@ package com.rechain.dao.test.backing.container;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.container.ContainerBacking;
-import com.rechain.dao.devstack.container.Lifetime;
+import com.rechain.dao.devstack.container.ContainerLifetime;
 import com.rechain.dao.devstack.embedded.BackingPorts;
 import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.launch.Progress;
@@ -32,8 +32,10 @@ public final class ContainerLauncher {
 
     public static BackingServices attach(String description) {
         String[] parts = description.split("\\|", 2);
-        Lifetime lifetime =
-                System.getProperty(SHARED) == null ? Lifetime.TEMPORARY : Lifetime.SHARED;
+        ContainerLifetime lifetime =
+                System.getProperty(SHARED) == null
+                        ? ContainerLifetime.TEMPORARY
+                        : ContainerLifetime.SHARED;
         return new ContainerBacking(
                 Path.of(parts[1]), EmbeddedLauncher.ports(parts[0]), lifetime, TestServer::new);
     }

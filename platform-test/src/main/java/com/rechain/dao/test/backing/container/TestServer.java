@@ -95,7 +95,7 @@ final class TestServer implements BackingServer {
     private GenericContainer<?> newContainer() {
         GenericContainer<?> server = new GenericContainer<>(spec.image());
         // A fixed port, because a mapped one would change with each restart.
-        server.setPortBindings(List.of("127.0.0.1:%d:%d".formatted(port(), spec.port())));
+        server.setPortBindings(List.of("127.0.0.1:%d:%d".formatted(port(), spec.containerPort())));
         if (!spec.command().isEmpty()) {
             server.setCommand(TestTuning.command(spec).toArray(String[]::new));
         }

@@ -1,9 +1,9 @@
 package com.rechain.dao.test.backing.vitess;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.ProcessServer;
 import com.rechain.dao.devstack.backing.Secrets;
 import com.rechain.dao.devstack.embedded.EmbeddedBacking;
@@ -45,7 +45,7 @@ public final class VitessBacking implements BackingServices {
     VitessBacking(VitessAddress vtgate, EmbeddedBacking others, Path state, ProxyPorts proxies) {
         this.vtgate = vtgate;
         this.others = others;
-        Account account = new Account(vtgate.user(), vtgate.password());
+        DatabaseAccount account = new DatabaseAccount(vtgate.user(), vtgate.password());
         this.primary =
                 new Database(
                         proxy(
@@ -89,7 +89,7 @@ public final class VitessBacking implements BackingServices {
     @Override
     public void start(Progress progress) {
         Parallel.run(
-                () -> others.startBesidesDatabases(progress),
+                () -> others.startRedisAndKafka(progress),
                 () -> open(primary),
                 () -> open(replica));
     }

@@ -18,7 +18,7 @@ public final class AnnouncementLease {
     public static final Duration LENGTH = Duration.ofSeconds(2);
 
     /** The maximum time for which a value is cached in memory under the lease. */
-    public static final Duration LONGEST_KEPT = Duration.ofMinutes(10);
+    public static final Duration MAX_CACHE_AGE = Duration.ofMinutes(10);
 
     private static final long LENGTH_NANOS = LENGTH.toNanos();
 
@@ -142,7 +142,7 @@ public final class AnnouncementLease {
                 .removeIf(peer ->
                         isSilent(peer, now)
                                 && (!peer.service().equals(service)
-                                        || now - peer.lastHeard() > LONGEST_KEPT.toNanos()
+                                        || now - peer.lastHeard() > MAX_CACHE_AGE.toNanos()
                                         || sameService.stream()
                                                 .anyMatch(other ->
                                                         other.firstHeard() - peer.lastHeard()

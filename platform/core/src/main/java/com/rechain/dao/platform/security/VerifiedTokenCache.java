@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * microseconds, a look-up here about one. Safe for use by many threads.
  */
 final class VerifiedTokenCache {
-    private final Cache<Digest, Remembered> verified;
+    private final Cache<Digest, CachedToken> verified;
     private final VerificationKeys keys;
     private final Clock clock;
 
@@ -32,14 +32,14 @@ final class VerifiedTokenCache {
                         .executor(Runnable::run)
                         .maximumSize(maxSize)
                         .expireAfter(
-                                Expiry.creating((Digest _, Remembered what) ->
+                                Expiry.creating((Digest _, CachedToken what) ->
                                         left(what.token().expiresAt())))
                         .build();
     }
 
     /** The claims of {@code token}, if it is cached and still valid; otherwise null. */
     @Nullable VerifiedToken find(String token) {
-        Remembered known = verified.getIfPresent(Digest.of(token));
+        CachedToken known = verified.getIfPresent(Digest.of(token));
         return known != null
                         && clock.instant().isBefore(known.token().expiresAt())
                         && known.key().equals(keys.find(known.keyId()))
@@ -52,7 +52,7 @@ final class VerifiedTokenCache {
         if (clock.instant().isBefore(claims.expiresAt())) {
             verified.put(
                     Digest.of(token),
-                    new Remembered(claims, signature.getKeyIdHeaderValue(), signature.getKey()));
+                    new CachedToken(claims, signature.getKeyIdHeaderValue(), signature.getKey()));
         }
     }
 
@@ -61,7 +61,7 @@ final class VerifiedTokenCache {
         return left.isNegative() ? Duration.ZERO : left;
     }
 
-    private record Remembered(VerifiedToken token, String keyId, Key key) {}
+    private record CachedToken(VerifiedToken token, String keyId, Key key) {}
 
     private record Digest(long a, long b, long c, long d) {
         /** Copied for each use, which is cheaper than looking the algorithm up. */

@@ -70,7 +70,7 @@ public class CacheAdminRoutes {
     }
 
     private void admit(RoutingContext context, Runnable operation) {
-        if (InternalSecret.isKnown(
+        if (InternalSecret.matches(
                 config, context.request().getHeader(InternalOnly.SECRET_HEADER))) {
             operation.run();
         } else {

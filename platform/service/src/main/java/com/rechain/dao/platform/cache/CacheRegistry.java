@@ -142,7 +142,7 @@ public class CacheRegistry implements AnnouncementListener {
     }
 
     /** Whether a cache recently returned an invalidated value while the primary was down. */
-    public boolean hasAnsweredWithOldData() {
+    public boolean hasServedStaleData() {
         return invalidationTimes.hadRecentStaleRead();
     }
 
@@ -166,8 +166,8 @@ public class CacheRegistry implements AnnouncementListener {
 
     @Override
     public void onGap() {
-        forgetLocally();
-        remote.repeatLatest();
+        clearLocalTiers();
+        remote.requeueRecent();
     }
 
     @Override
@@ -210,9 +210,9 @@ public class CacheRegistry implements AnnouncementListener {
      * Empties the caches of this process. Needed after a gap in the messages, when invalidations
      * may have been missed.
      */
-    void forgetLocally() {
-        invalidationTimes.forgetKnown();
-        caches.values().forEach(TieredCache::forgetLocally);
+    void clearLocalTiers() {
+        invalidationTimes.clearKnown();
+        caches.values().forEach(TieredCache::clearLocalTier);
     }
 
     private Optional<String> edgeChannel(String tag) {

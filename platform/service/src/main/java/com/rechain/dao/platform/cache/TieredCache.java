@@ -96,7 +96,7 @@ public final class TieredCache<K, V> {
      * there is no value. Never blocks. Does not count a miss, because the caller will fetch the
      * value and count it then.
      */
-    public Optional<V> known(K key) {
+    public Optional<V> getIfInMemory(K key) {
         long startedAt = System.nanoTime();
         CacheEntry<V> cached = local.find(key);
         if (cached == null) {
@@ -162,15 +162,15 @@ public final class TieredCache<K, V> {
         long startedAt = System.nanoTime();
         long epoch = local.epoch();
         Versioned<Map<K, V>> loaded = loader.load(keys, minVersion);
-        meters.loaded(startedAt);
+        meters.recordLoad(startedAt);
         loaded.value()
-                .forEach((key, value) -> local.keep(key, entry(loaded.version(), value), epoch));
+                .forEach((key, value) -> local.put(key, entry(loaded.version(), value), epoch));
         return loaded.value();
     }
 
     /** Caches, in this process only, a value that the caller has already loaded. */
-    public void keep(K key, Versioned<V> loaded) {
-        local.keep(key, entry(loaded.version(), loaded.value()), local.epoch());
+    public void putLocally(K key, Versioned<V> loaded) {
+        local.put(key, entry(loaded.version(), loaded.value()), local.epoch());
     }
 
     public CacheSpec<K, V> spec() {
@@ -200,7 +200,7 @@ public final class TieredCache<K, V> {
         K key = spec.keys().parse().apply(text);
         if (local.find(key) == null) {
             fetch(key, 0);
-            meters.warmed();
+            meters.recordWarmed();
         }
     }
 
@@ -220,7 +220,7 @@ public final class TieredCache<K, V> {
     void invalidate(String tag, long version) {
         boolean whole = isFlushedBy(tag);
         if (whole) {
-            local.forget();
+            local.clear();
         }
         if (whole || local.invalidate(tag, version) > 0) {
             meters.recordStaleness(now() - version);
@@ -235,8 +235,8 @@ public final class TieredCache<K, V> {
      * Removes all entries from this process. Needed after a gap in the messages, when invalidations
      * may have been missed.
      */
-    void forgetLocally() {
-        local.forget();
+    void clearLocalTier() {
+        local.clear();
     }
 
     private CacheEntry<V> fetch(K key, long freshness) {
@@ -250,7 +250,7 @@ public final class TieredCache<K, V> {
         try {
             return latest.get();
         } catch (ProblemException e) {
-            if (!spec.oldWithoutPrimary() || !isUnavailable(e)) {
+            if (!spec.staleIfPrimaryDown() || !isUnavailable(e)) {
                 throw e;
             }
             // The primary is down. Return a value that is fresh enough for this reader, without
@@ -270,14 +270,14 @@ public final class TieredCache<K, V> {
                 shared.map(tier ->
                                 tier.find(key, minVersion, least -> fromSource(key, least), meters))
                         .orElseGet(() -> fromSource(key, minVersion));
-        local.keep(key, entry, epoch);
+        local.put(key, entry, epoch);
         return entry;
     }
 
     private CacheEntry<V> fromSource(K key, long minVersion) {
         long startedAt = System.nanoTime();
         Versioned<Optional<V>> loaded = spec.loader().load(key, minVersion);
-        meters.loaded(startedAt);
+        meters.recordLoad(startedAt);
         return entry(loaded.version(), loaded.value().orElse(null));
     }
 

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.http;
 
 import com.rechain.dao.platform.request.RequestIds;
 import com.rechain.dao.platform.request.TraceContext;
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
 import io.opentelemetry.api.trace.SpanKind;
@@ -31,9 +31,9 @@ public class RequestFilter {
             Set.of("/internal/v1/sessions/ended", "/.well-known/jwks.json");
 
     private final Tracing tracing;
-    private final Activity activity;
+    private final InstanceActivity activity;
 
-    RequestFilter(Tracing tracing, Activity activity) {
+    RequestFilter(Tracing tracing, InstanceActivity activity) {
         this.activity = activity;
         this.tracing = tracing;
     }

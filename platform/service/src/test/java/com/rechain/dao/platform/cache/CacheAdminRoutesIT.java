@@ -51,8 +51,8 @@ class CacheAdminRoutesIT {
                         CacheSpec.<UUID, byte[]>named(name)
                                 .keyedBy("the id of something", UUID::fromString)
                                 .sharing("a byte", Codec.BYTES)
-                                .living(Duration.ofMinutes(1))
-                                .upTo(100_000)
+                                .expiringAfter(Duration.ofMinutes(1))
+                                .limitedToBytes(100_000)
                                 .taggedBy(id -> List.of("trial:" + id, "trials"))
                                 .loadedBy((_, _) -> {
                                     loads.incrementAndGet();
@@ -122,7 +122,7 @@ class CacheAdminRoutesIT {
         await().atMost(LIMIT).until(this::theKeyIsSeenToBeHot);
 
         int before = loads.get();
-        cache.forgetLocally();
+        cache.clearLocalTier();
         await().atMost(LIMIT)
                 .until(() -> {
                     operator().post(operations + "/" + name + "/warm").then().statusCode(202);

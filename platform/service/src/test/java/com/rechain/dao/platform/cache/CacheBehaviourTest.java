@@ -128,8 +128,8 @@ class CacheBehaviourTest {
                 CacheSpec.<Integer, Long>named("trial")
                         .keyedBy("a rank", Integer::valueOf)
                         .holding("when it was loaded", BYTES)
-                        .living(Duration.ofHours(1))
-                        .upTo(bytes)
+                        .expiringAfter(Duration.ofHours(1))
+                        .limitedToBytes(bytes)
                         .taggedBy(key -> List.of("key:" + key))
                         .loadedBy((_, _) -> {
                             loads++;

@@ -171,8 +171,8 @@ class CacheIT {
 
     @Test
     void valuesThatMustNotBeCachedAreLoadedForEachReader() {
-        thing.get(thing.here, 0, Loader.NOT_TO_BE_KEPT, "a");
-        assertThat(thing.get(thing.here, 0, Loader.NOT_TO_BE_KEPT, "b")).isEqualTo("b");
+        thing.get(thing.here, 0, Loader.UNCACHEABLE_VERSION, "a");
+        assertThat(thing.get(thing.here, 0, Loader.UNCACHEABLE_VERSION, "b")).isEqualTo("b");
         assertThat(thing.get(thing.there, 0, NOW, "c")).isEqualTo("c");
 
         assertThat(thing.loads).hasValue(3);

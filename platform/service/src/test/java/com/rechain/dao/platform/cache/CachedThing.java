@@ -123,8 +123,8 @@ final class CachedThing implements AutoCloseable {
         return CacheSpec.<String, byte[]>named("two")
                 .keyedBy("a thing's name", text -> text)
                 .sharing("what it is", Codec.BYTES)
-                .living(Duration.ofMinutes(10))
-                .upTo(10_000_000)
+                .expiringAfter(Duration.ofMinutes(10))
+                .limitedToBytes(10_000_000)
                 .taggedBy(name -> List.of("thing:" + name, things))
                 .purgingAtTheEdge("thing", "things")
                 .loadedBy((_, _) -> {
@@ -157,7 +157,7 @@ final class CachedThing implements AutoCloseable {
         RedisKeys.Entry probe =
                 new RedisKeys("trial-service").entry("probe:" + key, "two", "probe");
         remote.put(probe, NOW, Optional.of("probe".getBytes(UTF_8)), Duration.ofMinutes(1));
-        return remote.find(probe, 0, 0) instanceof RedisStore.Found.Held;
+        return remote.find(probe, 0, 0) instanceof RedisStore.RedisLookup.StoredEntry;
     }
 
     private static Versioned<Optional<byte[]>> loaded(long version, String value) {

@@ -63,7 +63,7 @@ class RedisClusterIT {
 
             await().atMost(TwoInstances.LIMIT)
                     .until(() -> {
-                        two.there.cache().forgetLocally();
+                        two.there.cache().clearLocalTier();
                         int loads = two.loads.get();
                         return two.there.read(key) == value && two.loads.get() == loads;
                     });
@@ -91,7 +91,7 @@ class RedisClusterIT {
             await().atMost(TwoInstances.LIMIT).until(() -> two.there.read(key) == missed);
             await().atMost(TwoInstances.LIMIT)
                     .until(() -> {
-                        two.there.cache().forgetLocally();
+                        two.there.cache().clearLocalTier();
                         int loads = two.loads.get();
                         return two.there.read(key) == missed && two.loads.get() == loads;
                     });

@@ -81,8 +81,8 @@ final class TwoInstances implements AutoCloseable {
                         CacheSpec.<String, byte[]>named("two")
                                 .keyedBy("a name", text -> text)
                                 .sharing("what was written last", Codec.BYTES)
-                                .living(Duration.ofMinutes(10))
-                                .upTo(10_000_000)
+                                .expiringAfter(Duration.ofMinutes(10))
+                                .limitedToBytes(10_000_000)
                                 .taggedBy(name -> List.of("thing:" + name, "things"))
                                 .loadedBy((_, _) -> load())
                                 .build());

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CachingIT {
     @Test
     void publicAnswersAreCachedForASecondAndReturnedWhileTheyAreRevalidated() {
-        shown(given(), Caching.FOR_EVERYONE)
+        shown(given(), CacheControlValues.FOR_EVERYONE)
                 .header(
                         "Cache-Control",
                         equalTo("public, max-age=1, stale-while-revalidate=30, stale-if-error=300"))
@@ -25,7 +25,7 @@ class CachingIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Caching.FOR_EVERYONE, "public, max-age=3600"})
+    @ValueSource(strings = {CacheControlValues.FOR_EVERYONE, "public, max-age=3600"})
     void publicAnswersArePrivateForSignedInCallers(String declared) {
         String token = "Bearer " + TestTokens.of(UUID.randomUUID(), "ada");
 
@@ -35,7 +35,8 @@ class CachingIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Caching.FOR_THE_CALLER, Caching.NO_STORE, "no-store"})
+    @ValueSource(
+            strings = {CacheControlValues.FOR_THE_CALLER, CacheControlValues.NO_STORE, "no-store"})
     void privateAnswersAreNotChanged(String declared) {
         shown(given(), declared)
                 .header("Cache-Control", equalTo(declared))

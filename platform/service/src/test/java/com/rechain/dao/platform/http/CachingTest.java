@@ -18,7 +18,8 @@ class CachingTest {
         "301, NONE"
     })
     void aStrictCacheMayUseAPublicAnswerAsIntended(long seconds, Use use) {
-        assertThat(StrictSharedCache.keeping(Caching.FOR_EVERYONE).after(seconds)).isEqualTo(use);
+        assertThat(StrictSharedCache.keeping(CacheControlValues.FOR_EVERYONE).after(seconds))
+                .isEqualTo(use);
     }
 
     @Test

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.proposal.ProposalProblem;
-import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
+import com.rechain.dao.proposal.comment.discussion.ModerationLog.ModerationTarget;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.Connection;
@@ -92,7 +92,7 @@ public class Discussions {
             log.add(
                     ModerationAction.DISCUSSION_CLOSED,
                     moderatorId,
-                    new Subject(spaceId, proposalId, null, null),
+                    new ModerationTarget(spaceId, proposalId, null, null),
                     reason);
         }
     }
@@ -105,7 +105,7 @@ public class Discussions {
             log.add(
                     ModerationAction.DISCUSSION_OPENED,
                     moderatorId,
-                    new Subject(spaceId, proposalId, null, null),
+                    new ModerationTarget(spaceId, proposalId, null, null),
                     reason);
         }
     }

@@ -55,13 +55,13 @@ public class ModerationLog {
      * @param userId the author of the comment, or the muted member
      * @param fileKeys the files that are hidden or shown together with the comment
      */
-    public record Subject(
+    public record ModerationTarget(
             UUID spaceId,
             @Nullable UUID proposalId,
             @Nullable UUID commentId,
             @Nullable UUID userId,
             List<String> fileKeys) {
-        public Subject(
+        public ModerationTarget(
                 UUID spaceId,
                 @Nullable UUID proposalId,
                 @Nullable UUID commentId,
@@ -72,7 +72,10 @@ public class ModerationLog {
 
     /** Adds an entry and its event to the current transaction. */
     public void add(
-            ModerationAction action, UUID moderatorId, Subject subject, @Nullable String reason) {
+            ModerationAction action,
+            UUID moderatorId,
+            ModerationTarget subject,
+            @Nullable String reason) {
         add(action, moderatorId, subject, reason, null);
     }
 
@@ -80,7 +83,7 @@ public class ModerationLog {
     public void add(
             ModerationAction action,
             UUID moderatorId,
-            Subject subject,
+            ModerationTarget subject,
             @Nullable String reason,
             @Nullable Instant mutedUntil) {
         add(

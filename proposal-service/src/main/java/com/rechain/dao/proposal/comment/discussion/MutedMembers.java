@@ -6,7 +6,7 @@ import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
+import com.rechain.dao.proposal.comment.discussion.ModerationLog.ModerationTarget;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
@@ -70,7 +70,7 @@ public class MutedMembers {
         log.add(
                 ModerationAction.MEMBER_MUTED,
                 moderatorId,
-                new Subject(spaceId, null, null, userId),
+                new ModerationTarget(spaceId, null, null, userId),
                 reason,
                 until);
         return muted;
@@ -86,7 +86,7 @@ public class MutedMembers {
             log.add(
                     ModerationAction.MEMBER_UNMUTED,
                     moderatorId,
-                    new Subject(spaceId, null, null, userId),
+                    new ModerationTarget(spaceId, null, null, userId),
                     null);
         }
     }

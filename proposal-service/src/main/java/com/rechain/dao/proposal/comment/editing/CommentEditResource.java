@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.comment.editing;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -153,7 +153,7 @@ public class CommentEditResource {
                             "Only moderators can read a comment that is hidden or was taken down."));
         }
         return Response.ok(new HistoryView(comment.id(), history.revisions()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 }

@@ -152,7 +152,7 @@ public class CommentEditService {
         }
         StoredComment comment = found.get();
         List<CommentRevisionView> revisions =
-                new ArrayList<>(CommentRevisionReads.of(connection, commentId));
+                new ArrayList<>(CommentRevisionReads.list(connection, commentId));
         if (comment.deletedAt() == null) {
             revisions.add(
                     new CommentRevisionView(

@@ -9,14 +9,15 @@ import java.util.UUID;
 
 /** Reads the earlier revisions of comments. */
 final class CommentRevisionReads {
-    private static final String OF =
+    private static final String LIST_BY_COMMENT =
             "SELECT revision, body, written_at FROM comment_revision WHERE comment_id = ? ORDER BY revision";
 
     private CommentRevisionReads() {}
 
     /** The earlier revisions of a comment, oldest first. */
-    static List<CommentRevisionView> of(Connection connection, UUID commentId) throws SQLException {
-        return Sql.of(OF)
+    static List<CommentRevisionView> list(Connection connection, UUID commentId)
+            throws SQLException {
+        return Sql.of(LIST_BY_COMMENT)
                 .with(commentId)
                 .list(
                         connection,

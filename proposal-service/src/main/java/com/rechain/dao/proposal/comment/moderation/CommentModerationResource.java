@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Consumes(MediaType.APPLICATION_JSON)
 @Problems({"not-found", "membership-unknown"})
 public class CommentModerationResource {
-    private final Reports reports;
+    private final CommentReports reports;
     private final ModerationService moderation;
     private final ModeratorCheck moderators;
     private final ProposalAccess access;
@@ -42,7 +42,7 @@ public class CommentModerationResource {
     private final CurrentCaller caller;
 
     CommentModerationResource(
-            Reports reports,
+            CommentReports reports,
             ModerationService moderation,
             ModeratorCheck moderators,
             ProposalAccess access,

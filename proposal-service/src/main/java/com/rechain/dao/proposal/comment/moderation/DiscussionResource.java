@@ -1,7 +1,7 @@
 package com.rechain.dao.proposal.comment.moderation;
 
 import com.rechain.dao.platform.cache.Invalidations;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -81,7 +81,9 @@ public class DiscussionResource {
                 caller.userId().orElse(null),
                 _ ->
                         Response.ok(discussions.find(id))
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                                .header(
+                                        HttpHeaders.CACHE_CONTROL,
+                                        CacheControlValues.FOR_THE_CALLER)
                                 .build());
     }
 

@@ -1,6 +1,6 @@
 package com.rechain.dao.proposal.comment.moderation;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -71,7 +71,7 @@ public class ModerationLogResource {
         return switch (access.ofSpace(spaceId, caller.userId().orElse(null))) {
             case OPEN, MEMBERS ->
                     Response.ok(log.page(spaceId, size, cursor))
-                            .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                            .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                             .build();
             case HIDDEN ->
                     ProblemResponses.of(

@@ -7,7 +7,7 @@ import com.rechain.dao.proposal.comment.CommentRows;
 import com.rechain.dao.proposal.comment.StoredComment;
 import com.rechain.dao.proposal.comment.discussion.ModerationAction;
 import com.rechain.dao.proposal.comment.discussion.ModerationLog;
-import com.rechain.dao.proposal.comment.discussion.ModerationLog.Subject;
+import com.rechain.dao.proposal.comment.discussion.ModerationLog.ModerationTarget;
 import com.rechain.dao.proposal.file.ReferencedFiles;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -83,7 +83,7 @@ public class ModerationService {
                     log.add(
                             ModerationAction.COMMENT_SHOWN,
                             moderatorId,
-                            subject(spaceId, comment, files.of(proposalId, commentId)),
+                            subject(spaceId, comment, files.fileHashes(proposalId, commentId)),
                             reason);
                     return true;
                 });
@@ -123,8 +123,9 @@ public class ModerationService {
         return comment.isPresent();
     }
 
-    private static Subject subject(UUID spaceId, StoredComment comment, List<String> fileKeys) {
-        return new Subject(
+    private static ModerationTarget subject(
+            UUID spaceId, StoredComment comment, List<String> fileKeys) {
+        return new ModerationTarget(
                 spaceId, comment.proposalId(), comment.id(), comment.authorId(), fileKeys);
     }
 }

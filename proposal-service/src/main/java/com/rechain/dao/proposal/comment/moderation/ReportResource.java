@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 public class ReportResource {
-    private final Reports reports;
+    private final CommentReports reports;
     private final ModeratorCheck moderators;
     private final CurrentCaller caller;
 
-    ReportResource(Reports reports, ModeratorCheck moderators, CurrentCaller caller) {
+    ReportResource(CommentReports reports, ModeratorCheck moderators, CurrentCaller caller) {
         this.reports = reports;
         this.moderators = moderators;
         this.caller = caller;

@@ -3,8 +3,8 @@ package com.rechain.dao.proposal.meeting.amendment;
 import com.rechain.dao.platform.domain.meeting.MeetingRules;
 import com.rechain.dao.platform.domain.meeting.MeetingText;
 import com.rechain.dao.platform.problem.FieldError;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import com.rechain.dao.proposal.meeting.Motions;
-import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.tally.rules.DefaultOption;
@@ -35,7 +35,7 @@ public record AmendmentRequest(
 
     /** The text that the item would have. It must fit the item's rules, which are never amended. */
     MeetingText appliedTo(MeetingText base, MeetingRules voting) {
-        Refusals.requireTextUnchanged(base, Refusals.required("baseHash", baseHash));
+        MeetingRefusals.requireTextUnchanged(base, MeetingRefusals.required("baseHash", baseHash));
         MeetingText text =
                 switch (Motions.check(
                         title == null ? base.title() : title,
@@ -44,10 +44,10 @@ public record AmendmentRequest(
                         voting)) {
                     case ContentCheck.Verdict.Valid(Wording wording) -> Motions.text(wording);
                     case ContentCheck.Verdict.Invalid(List<FieldError> errors) ->
-                            throw Refusals.invalid(errors);
+                            throw MeetingRefusals.invalid(errors);
                 };
         if (text.equals(base)) {
-            throw Refusals.invalid(
+            throw MeetingRefusals.invalid(
                     "body",
                     "unchanged",
                     "An amendment must change the title, the text or the choices.");

@@ -7,10 +7,10 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
-import com.rechain.dao.proposal.meeting.MeetingCalls.Call;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps.AdmittedCall;
 import com.rechain.dao.proposal.meeting.Participant;
-import com.rechain.dao.proposal.meeting.Refusals;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.Consumes;
@@ -31,7 +31,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes for proposing amendments and deciding on them. */
-@Path(MeetingCalls.PATH)
+@Path(MeetingRouteSteps.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @Authenticated
@@ -39,11 +39,11 @@ import org.jspecify.annotations.Nullable;
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class AmendmentResource {
 
-    private final MeetingCalls calls;
+    private final MeetingRouteSteps calls;
     private final Discussions discussions;
     private final Memberships members;
 
-    AmendmentResource(MeetingCalls calls, Discussions discussions, Memberships members) {
+    AmendmentResource(MeetingRouteSteps calls, Discussions discussions, Memberships members) {
         this.calls = calls;
         this.discussions = discussions;
         this.members = members;
@@ -64,7 +64,7 @@ public class AmendmentResource {
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             AmendmentRequest request) {
-        Call call = admitWriter(id);
+        AdmittedCall call = admitWriter(id);
         if (request.moverId() != null && call.by().leads(call.meeting())) {
             requireMember(call.meeting().spaceId(), request.moverId());
         }
@@ -130,12 +130,12 @@ public class AmendmentResource {
         return calls.change(id, change -> new Amendments(change).decide(amendmentId, request, by));
     }
 
-    private Call admitWriter(UUID id) {
-        Call call = calls.admitToOpen(id);
+    private AdmittedCall admitWriter(UUID id) {
+        AdmittedCall call = calls.admitToOpen(id);
         if (!call.by().leads(call.meeting())) {
             discussions
                     .refusalIfMuted(call.meeting().spaceId(), call.by().id())
-                    .ifPresent(Refusals::refuse);
+                    .ifPresent(MeetingRefusals::refuse);
         }
         return call;
     }
@@ -144,9 +144,10 @@ public class AmendmentResource {
         switch (members.find(spaceId, moverId)) {
             case Membership.Member _ -> {}
             case Membership.NotMember _ ->
-                    throw Refusals.invalid(
+                    throw MeetingRefusals.invalid(
                             "moverId", "member", "The mover must be a member of the space.");
-            case Membership.Unknown _ -> Refusals.refuse(ProposalProblem.membershipUnknown());
+            case Membership.Unknown _ ->
+                    MeetingRefusals.refuse(ProposalProblem.membershipUnknown());
         }
     }
 }

@@ -17,10 +17,10 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingStepCheck;
 import com.rechain.dao.proposal.meeting.Motions;
 import com.rechain.dao.proposal.meeting.Participant;
-import com.rechain.dao.proposal.meeting.Refusals;
-import com.rechain.dao.proposal.meeting.StepOrder;
 import com.rechain.dao.proposal.proposal.state.ProposalOutcome;
 import com.rechain.dao.tally.rules.Rules;
 import java.util.List;
@@ -45,10 +45,10 @@ public final class Amendments {
         UUID moverId = Objects.requireNonNullElse(request.moverId(), by.id());
         requireMover(moverId, by);
         MeetingItem item =
-                meeting.item(Refusals.required("itemId", request.itemId()))
+                meeting.item(MeetingRefusals.required("itemId", request.itemId()))
                         .filter(found -> found.voting() != null)
                         .orElseThrow(() ->
-                                Refusals.invalid(
+                                MeetingRefusals.invalid(
                                         "itemId",
                                         "agenda",
                                         "The agenda has no motion or election with this id."));
@@ -58,7 +58,7 @@ public final class Amendments {
                         .flatMap(any -> any.amendments().stream())
                         .filter(amendment -> amendment.moverId().equals(moverId))
                         .count();
-        Refusals.require(
+        MeetingRefusals.require(
                 by.leads(meeting) || moverAmendmentCount < MeetingLimits.AMENDMENTS_OF_A_MEMBER,
                 ProposalProblem.TOO_MANY_AMENDMENTS,
                 "A member can propose %d amendments in a meeting. Ask the chair to enter more."
@@ -89,7 +89,7 @@ public final class Amendments {
         MeetingAmendment amendment = find(id);
         requireMover(amendment.moverId(), by);
         requireOpen(amendment.state().waits() && amendment.votes().isEmpty());
-        Refusals.requireTextUnchanged(
+        MeetingRefusals.requireTextUnchanged(
                 amendment.text(),
                 Objects.requireNonNullElse(request.replacesHash(), amendment.text().hash()));
         MeetingItem item = itemOf(amendment);
@@ -118,10 +118,10 @@ public final class Amendments {
         by.requireChair(change.meeting());
         change.requireLive();
         MeetingAmendment amendment = find(id);
-        Refusals.requireTextUnchanged(
-                amendment.text(), Refusals.required("textHash", request.textHash()));
+        MeetingRefusals.requireTextUnchanged(
+                amendment.text(), MeetingRefusals.required("textHash", request.textHash()));
         AmendmentState next =
-                switch (Refusals.required("decision", request.decision())) {
+                switch (MeetingRefusals.required("decision", request.decision())) {
                     case ADMIT -> AmendmentState.ADMITTED;
                     case REFUSE -> AmendmentState.REFUSED;
                     case ADOPT -> AmendmentState.ADOPTED;
@@ -131,7 +131,7 @@ public final class Amendments {
         }
         requireOpen(amendment.state().waits());
         if (next == AmendmentState.REFUSED) {
-            change.replace(amendment.refused(Refusals.reason(request.reason())));
+            change.replace(amendment.refused(MeetingRefusals.reason(request.reason())));
         } else if (next == AmendmentState.ADOPTED) {
             requireAdoptable(amendment);
             adopt(amendment, by.id());
@@ -146,7 +146,7 @@ public final class Amendments {
      */
     public void requireVotable(MeetingAmendment amendment) {
         AmendmentState state = amendment.state();
-        Refusals.require(
+        MeetingRefusals.require(
                 state != AmendmentState.PROPOSED,
                 ProposalProblem.AMENDMENT_UNDECIDED,
                 "Admit the amendment first.");
@@ -178,12 +178,12 @@ public final class Amendments {
     }
 
     private void requireAdoptable(MeetingAmendment amendment) {
-        new StepOrder(change.meeting()).requireMayAmend(itemOf(amendment));
+        new MeetingStepCheck(change.meeting()).requireMayAmend(itemOf(amendment));
         requireCurrent(amendment);
     }
 
     private void requireCurrent(MeetingAmendment amendment) {
-        Refusals.require(
+        MeetingRefusals.require(
                 amendment.baseHash().equals(itemOf(amendment).text().hash()),
                 ProposalProblem.TEXT_CHANGED,
                 amendment.votes().isEmpty()
@@ -195,7 +195,7 @@ public final class Amendments {
     private void requireMover(UUID moverId, Participant by) {
         change.requireLive();
         if (!by.leads(change.meeting())) {
-            Refusals.require(
+            MeetingRefusals.require(
                     moverId.equals(by.id()),
                     PlatformProblem.FORBIDDEN,
                     "Only its mover, the chair and the secretary may write an amendment.");
@@ -205,20 +205,22 @@ public final class Amendments {
 
     private void requireWithinLimits(Participant by) {
         Meeting meeting = change.meeting();
-        MeetingLimits.Room room =
-                by.leads(meeting) ? MeetingLimits.Room.OFFICERS : MeetingLimits.Room.MEMBERS;
+        MeetingLimits.AgendaSizeLimit room =
+                by.leads(meeting)
+                        ? MeetingLimits.AgendaSizeLimit.OFFICERS
+                        : MeetingLimits.AgendaSizeLimit.MEMBERS;
         room.require(meeting.items());
     }
 
     private static void requireUnvoted(MeetingItem item) {
-        Refusals.require(
+        MeetingRefusals.require(
                 item.votes().stream().allMatch(MeetingVote::countsForNothing),
                 ProposalProblem.ITEM_VOTED,
                 "The item has been put to the vote, so its text no longer changes.");
     }
 
     private static void requireOpen(boolean isOpen) {
-        Refusals.require(
+        MeetingRefusals.require(
                 isOpen,
                 ProposalProblem.AMENDMENT_DECIDED,
                 "The amendment was decided, withdrawn or put to the vote.");

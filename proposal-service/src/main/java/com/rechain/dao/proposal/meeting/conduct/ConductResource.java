@@ -5,10 +5,10 @@ import com.rechain.dao.platform.domain.meeting.MeetingOfficers;
 import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
-import com.rechain.dao.proposal.meeting.MeetingCalls.Call;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps.AdmittedCall;
 import com.rechain.dao.proposal.meeting.Participant;
-import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.meeting.plan.MeetingItemRequest;
 import com.rechain.dao.proposal.meeting.plan.MeetingOfficersRequest;
 import com.rechain.dao.proposal.meeting.plan.PlanningClient;
@@ -35,7 +35,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes that appoint a meeting's officers, add items, write notes, and cancel it. */
-@Path(MeetingCalls.PATH)
+@Path(MeetingRouteSteps.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @Authenticated
@@ -43,11 +43,11 @@ import org.jspecify.annotations.Nullable;
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class ConductResource {
 
-    private final MeetingCalls calls;
+    private final MeetingRouteSteps calls;
     private final PlanningClient users;
     private final MeetingVoteService votes;
 
-    ConductResource(MeetingCalls calls, PlanningClient users, MeetingVoteService votes) {
+    ConductResource(MeetingRouteSteps calls, PlanningClient users, MeetingVoteService votes) {
         this.calls = calls;
         this.users = users;
         this.votes = votes;
@@ -67,14 +67,14 @@ public class ConductResource {
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             MeetingOfficersRequest request) {
-        Call call = calls.admit(id);
+        AdmittedCall call = calls.admit(id);
         Meeting meeting = call.meeting();
         call.by().requireChairOrAdmin(meeting);
         MeetingOfficers officers = request.officers(call.by().id());
-        Refusals.requireValid(
+        MeetingRefusals.requireValid(
                 users.officerErrors(meeting.spaceId(), officers, meeting.details().paper()));
         return calls.change(
-                id, ifMatch, change -> new Conduct(change, call.by()).appoint(officers));
+                id, ifMatch, change -> new OfficerActions(change, call.by()).appoint(officers));
     }
 
     @POST
@@ -92,8 +92,8 @@ public class ConductResource {
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             MeetingItemRequest request) {
-        Call call = calls.admit(id);
-        Refusals.requireValid(
+        AdmittedCall call = calls.admit(id);
+        MeetingRefusals.requireValid(
                 users.exclusionErrors(call.meeting().spaceId(), List.of(request), _ -> ""));
         PublishingFacts space = users.facts(call.meeting().spaceId(), call.by().id());
         return calls.once(
@@ -104,7 +104,9 @@ public class ConductResource {
                 () ->
                         calls.change(
                                 id,
-                                change -> new Conduct(change, call.by()).addItem(request, space)));
+                                change ->
+                                        new OfficerActions(change, call.by())
+                                                .addItem(request, space)));
     }
 
     @PATCH
@@ -122,7 +124,8 @@ public class ConductResource {
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             MeetingNotesRequest request) {
         Participant by = calls.admitToOpen(id).by();
-        return calls.change(id, ifMatch, change -> new Conduct(change, by).writeNotes(request));
+        return calls.change(
+                id, ifMatch, change -> new OfficerActions(change, by).writeNotes(request));
     }
 
     @POST
@@ -136,9 +139,9 @@ public class ConductResource {
     @APIResponseSchema(value = Meeting.class, responseDescription = "The meeting")
     @Problems({"meeting-state", "item-voted"})
     public Response cancel(@PathParam("id") UUID id, StopRequest request) {
-        Call call = calls.admit(id);
+        AdmittedCall call = calls.admit(id);
         call.by().requireChairOrAdmin(call.meeting());
-        return MeetingCalls.ok(
-                votes.callOff(call.meeting(), Refusals.reason(request.reason()), call.by()));
+        return MeetingRouteSteps.ok(
+                votes.callOff(call.meeting(), MeetingRefusals.reason(request.reason()), call.by()));
     }
 }

@@ -99,7 +99,7 @@ public class InternalMeetingResource {
     @Path("/resume")
     @Operation(hidden = true)
     public Meeting resume(@PathParam("id") UUID id, MeetingsApi.Act act) {
-        return act(id, act.by(), Conduct::resume);
+        return act(id, act.by(), OfficerActions::resume);
     }
 
     @POST
@@ -121,18 +121,18 @@ public class InternalMeetingResource {
     @Path("/end")
     @Operation(hidden = true)
     public Meeting end(@PathParam("id") UUID id, MeetingsApi.Act act) {
-        return act(id, act.by(), Conduct::end);
+        return act(id, act.by(), OfficerActions::end);
     }
 
     @POST
     @Path("/finish")
     @Operation(hidden = true)
     public Meeting finish(@PathParam("id") UUID id, MeetingsApi.Act act) {
-        return act(id, act.by(), Conduct::finish);
+        return act(id, act.by(), OfficerActions::finish);
     }
 
-    private Meeting act(UUID id, UUID by, Consumer<Conduct> act) {
+    private Meeting act(UUID id, UUID by, Consumer<OfficerActions> act) {
         return meetings.change(
-                id, change -> act.accept(new Conduct(change, Participant.signedIn(by))));
+                id, change -> act.accept(new OfficerActions(change, Participant.signedIn(by))));
     }
 }

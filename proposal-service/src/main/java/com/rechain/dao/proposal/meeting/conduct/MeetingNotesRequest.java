@@ -7,7 +7,7 @@ import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.StrictUuid;
 import com.rechain.dao.proposal.meeting.MeetingChange;
-import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public record MeetingNotesRequest(
             String field, String stored, @Nullable String seen, @Nullable String given, int max) {
         String text = text(field, given, max);
         if (seen != null && !stored.equals(WrittenText.clean(seen)) && !stored.equals(text)) {
-            Refusals.refuse(
+            MeetingRefusals.refuse(
                     ProposalProblem.TEXT_CHANGED
                             .with(
                                     "Another officer has changed this text. Nothing was stored. Read it again, and repeat your request.")
@@ -96,13 +96,13 @@ public record MeetingNotesRequest(
         return StrictUuid.parse(id)
                 .flatMap(byId)
                 .orElseThrow(() ->
-                        Refusals.invalid(
+                        MeetingRefusals.invalid(
                                 field, "agenda", "It names an id that the meeting does not have."));
     }
 
     private static String text(String field, @Nullable String given, int max) {
         String text = given == null ? "" : WrittenText.clean(given);
-        Refusals.requireValid(TextRule.lines(0, max).check(field, text).stream().toList());
+        MeetingRefusals.requireValid(TextRule.lines(0, max).check(field, text).stream().toList());
         return text;
     }
 }

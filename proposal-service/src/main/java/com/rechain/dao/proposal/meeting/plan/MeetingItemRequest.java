@@ -10,8 +10,8 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.text.TextRule;
 import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import com.rechain.dao.proposal.meeting.Motions;
-import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.proposal.proposal.draft.ContentCheck;
 import com.rechain.dao.proposal.proposal.schema.RulesSchema;
@@ -85,7 +85,7 @@ public record MeetingItemRequest(
                         null);
         return switch (Motions.check(title, body, isHeading ? null : choices, voting)) {
             case ContentCheck.Verdict.Invalid(List<FieldError> broken) -> {
-                errors.addAll(Refusals.within(path, broken));
+                errors.addAll(MeetingRefusals.within(path, broken));
                 yield Optional.empty();
             }
             case ContentCheck.Verdict.Valid(Wording wording) -> {

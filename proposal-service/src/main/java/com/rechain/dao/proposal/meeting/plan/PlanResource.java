@@ -5,10 +5,10 @@ import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
-import com.rechain.dao.proposal.meeting.MeetingCalls.Call;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
-import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps.AdmittedCall;
 import com.rechain.dao.proposal.meeting.vote.MeetingVoteService;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import io.quarkus.security.Authenticated;
@@ -32,7 +32,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes by which admins draft a meeting and send its notice (the invitation). */
-@Path(MeetingCalls.PATH)
+@Path(MeetingRouteSteps.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @Authenticated
@@ -40,15 +40,15 @@ import org.jspecify.annotations.Nullable;
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class PlanResource {
 
-    private final PlanService plans;
+    private final MeetingDraftService plans;
     private final MeetingLifecycle meetings;
-    private final MeetingCalls calls;
+    private final MeetingRouteSteps calls;
     private final MeetingVoteService votes;
 
     PlanResource(
-            PlanService plans,
+            MeetingDraftService plans,
             MeetingLifecycle meetings,
-            MeetingCalls calls,
+            MeetingRouteSteps calls,
             MeetingVoteService votes) {
         this.votes = votes;
         this.plans = plans;
@@ -70,7 +70,7 @@ public class PlanResource {
     @Problems({"meeting-full", "space-closed", "space-limit-reached", "idempotency-key-reused"})
     public Response create(
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key, MeetingRequest request) {
-        UUID spaceId = Refusals.required("spaceId", request.spaceId());
+        UUID spaceId = MeetingRefusals.required("spaceId", request.spaceId());
         Meeting draft = plans.check(spaceId, request, calls.member(spaceId));
         return calls.once(
                 spaceId,
@@ -78,8 +78,8 @@ public class PlanResource {
                 "POST meetings",
                 request,
                 () ->
-                        Created.at(MeetingCalls.PATH + "/" + draft.id())
-                                .header(HttpHeaders.ETAG, MeetingCalls.etag(draft))
+                        Created.at(MeetingRouteSteps.PATH + "/" + draft.id())
+                                .header(HttpHeaders.ETAG, MeetingRouteSteps.etag(draft))
                                 .entity(meetings.create(draft))
                                 .build());
     }
@@ -97,8 +97,8 @@ public class PlanResource {
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             MeetingRequest request) {
-        Call call = calls.admit(id);
-        return MeetingCalls.ok(
+        AdmittedCall call = calls.admit(id);
+        return MeetingRouteSteps.ok(
                 plans.replace(
                         id,
                         plans.check(call.meeting().spaceId(), request, call.by()),
@@ -114,7 +114,7 @@ public class PlanResource {
     @APIResponse(responseCode = "204", description = "It was deleted")
     @Problems("meeting-state: the notice is sent; call the meeting off instead")
     public Response discard(@PathParam("id") UUID id) {
-        Call call = calls.admit(id);
+        AdmittedCall call = calls.admit(id);
         if (call.meeting().isRehearsal()) {
             call.by().requireLeaderOrAdmin(call.meeting());
             votes.endRehearsal(call.meeting(), call.by().id());
@@ -141,7 +141,7 @@ public class PlanResource {
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key) {
-        Call call = calls.admit(id);
+        AdmittedCall call = calls.admit(id);
         call.by().requireAdmin();
         PublishingFacts space = plans.prepareNotice(call.meeting(), call.by());
         return calls.once(
@@ -149,6 +149,8 @@ public class PlanResource {
                 key,
                 "POST notice",
                 null,
-                () -> MeetingCalls.ok(plans.notice(id, new IfMatch(ifMatch), space, call.by())));
+                () ->
+                        MeetingRouteSteps.ok(
+                                plans.notice(id, new IfMatch(ifMatch), space, call.by())));
     }
 }

@@ -9,7 +9,7 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.meeting.MeetingLimits;
-import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
 import jakarta.ws.rs.WebApplicationException;
@@ -49,10 +49,10 @@ public class PlanningClient {
                         .orElseThrow(
                                 () -> new ProblemException(ProposalProblem.membershipUnknown()));
         if (facts.closedReason() != null) {
-            Refusals.refuse(ProposalProblem.spaceClosed(facts.closedReason()));
+            MeetingRefusals.refuse(ProposalProblem.spaceClosed(facts.closedReason()));
         }
         if (facts.token() != null) {
-            Refusals.refuse(
+            MeetingRefusals.refuse(
                     ProposalProblem.TOKEN_SPACE.with(
                             "A token community cannot hold meetings, because only wallets can cast its ballots. Publish a proposal instead."));
         }

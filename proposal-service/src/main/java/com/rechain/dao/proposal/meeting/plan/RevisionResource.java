@@ -5,8 +5,8 @@ import com.rechain.dao.platform.domain.space.PublishingFacts;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
-import com.rechain.dao.proposal.meeting.MeetingCalls.Call;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps.AdmittedCall;
 import com.rechain.dao.proposal.proposal.api.IfMatch;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -26,7 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes that correct, postpone and copy a meeting. */
-@Path(MeetingCalls.PATH)
+@Path(MeetingRouteSteps.PATH)
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @Authenticated
@@ -34,10 +34,10 @@ import org.jspecify.annotations.Nullable;
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class RevisionResource {
 
-    private final RevisionService revisions;
-    private final MeetingCalls calls;
+    private final MeetingRevisionService revisions;
+    private final MeetingRouteSteps calls;
 
-    RevisionResource(RevisionService revisions, MeetingCalls calls) {
+    RevisionResource(MeetingRevisionService revisions, MeetingRouteSteps calls) {
         this.revisions = revisions;
         this.calls = calls;
     }
@@ -64,8 +64,8 @@ public class RevisionResource {
             @PathParam("id") UUID id,
             @HeaderParam(HttpHeaders.IF_MATCH) @Nullable String ifMatch,
             CorrectionRequest request) {
-        Call call = calls.admit(id);
-        return MeetingCalls.ok(
+        AdmittedCall call = calls.admit(id);
+        return MeetingRouteSteps.ok(
                 revisions.correct(call.meeting(), request, new IfMatch(ifMatch), call.by()));
     }
 
@@ -88,7 +88,7 @@ public class RevisionResource {
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
             CopyRequest request) {
-        Call call = calls.admit(id);
+        AdmittedCall call = calls.admit(id);
         Meeting draft = revisions.copy(call.meeting(), request, call.by());
         PublishingFacts space = revisions.prepare(draft, call.by());
         return calls.once(
@@ -98,8 +98,8 @@ public class RevisionResource {
                 request,
                 () -> {
                     Meeting copy = revisions.store(draft, space, call.by());
-                    return Created.at(MeetingCalls.PATH + "/" + copy.id())
-                            .header(HttpHeaders.ETAG, MeetingCalls.etag(copy))
+                    return Created.at(MeetingRouteSteps.PATH + "/" + copy.id())
+                            .header(HttpHeaders.ETAG, MeetingRouteSteps.etag(copy))
                             .entity(copy)
                             .build();
                 });

@@ -14,8 +14,8 @@ import com.rechain.dao.platform.domain.weight.RuleAmounts;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.proposal.ProposalProblem;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import com.rechain.dao.proposal.meeting.Motions;
-import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.lifecycle.kind.MemberWeights;
 import com.rechain.dao.proposal.proposal.lifecycle.kind.RulesOutcome;
 import com.rechain.dao.tally.rules.ChangeOfVote;
@@ -135,10 +135,11 @@ public final class RuleCompletion {
                             withMeetingRules(complete, toDecimals);
                     case RulesOutcome.Refused(Problem problem) ->
                             throw new ProblemException(
-                                    problem.because(Refusals.within(path, problem.errors())));
+                                    problem.because(
+                                            MeetingRefusals.within(path, problem.errors())));
                 };
         if (rules.isSecret() && !rules.oneMemberOneVote()) {
-            MemberWeights.tooHeavyForSecret(space).ifPresent(Refusals::refuse);
+            MemberWeights.tooHeavyForSecret(space).ifPresent(MeetingRefusals::refuse);
         }
         return new MeetingItem(
                 item.id(),

@@ -2,9 +2,9 @@ package com.rechain.dao.proposal.meeting.reading;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.proposal.calendar.CalendarText;
-import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
@@ -25,12 +25,12 @@ public class MeetingCalendar {
 
     public Response of(Meeting meeting) {
         if (meeting.state() == MeetingState.DRAFT || meeting.isRehearsal()) {
-            throw Refusals.noMeeting(meeting.id());
+            throw MeetingRefusals.noMeeting(meeting.id());
         }
         return Response.ok(CalendarText.of(meeting, publicUrl).getBytes(StandardCharsets.UTF_8))
                 .type(TYPE + "; charset=utf-8")
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"meeting.ics\"")
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 }

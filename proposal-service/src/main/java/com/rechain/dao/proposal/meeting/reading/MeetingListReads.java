@@ -46,7 +46,7 @@ public class MeetingListReads {
     private static final String COLUMNS =
             "SELECT id, space_id, state, title, form, starts_at, ends_at, place, rehearsal FROM meeting";
 
-    private final TieredCache<UUID, Lists> cache;
+    private final TieredCache<UUID, SpaceMeetingLists> cache;
     private final ReplicaReads reads;
     private final Freshness freshness;
     private final Clock clock;
@@ -62,14 +62,14 @@ public class MeetingListReads {
         this.clock = clock;
         cache =
                 caches.create(
-                        CacheSpec.<UUID, Lists>named("meeting-lists")
+                        CacheSpec.<UUID, SpaceMeetingLists>named("meeting-lists")
                                 .keyedBy("a space's id", UUID::fromString)
                                 .holding(
                                         "its newest meetings",
                                         lists -> BYTES_OF_A_ROW * (1 + lists.all().size()))
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .upTo(config.cache().maximumBytes())
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(MeetingLifecycle.listTag(id)))
                                 .loadedBy((id, requiredMicros) ->
                                         reads.read(
@@ -87,9 +87,9 @@ public class MeetingListReads {
     /**
      * A space's meetings: all of them, and those without drafts and rehearsals ({@code noticed}).
      */
-    record Lists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
+    record SpaceMeetingLists(List<MeetingSummary> all, List<MeetingSummary> noticed) {}
 
-    Lists ofSpace(UUID spaceId, UUID before) {
+    SpaceMeetingLists ofSpace(UUID spaceId, UUID before) {
         return before.equals(Ids.AFTER_ALL)
                 ? freshness
                         .fromCache(requiredMicros -> cache.get(spaceId, requiredMicros).find())
@@ -135,7 +135,7 @@ public class MeetingListReads {
                         before));
     }
 
-    private static Lists lists(Connection connection, UUID spaceId, UUID before)
+    private static SpaceMeetingLists lists(Connection connection, UUID spaceId, UUID before)
             throws SQLException {
         List<MeetingSummary> all =
                 page(
@@ -149,7 +149,7 @@ public class MeetingListReads {
                 all.stream()
                         .anyMatch(meeting ->
                                 meeting.state() == MeetingState.DRAFT || meeting.rehearsal());
-        return new Lists(
+        return new SpaceMeetingLists(
                 all,
                 hasDrafts
                         ? page(

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.userservice.PeopleApi;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
@@ -16,9 +16,9 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.proposal.ProposalProblem;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
-import com.rechain.dao.proposal.meeting.Refusals;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
 import com.rechain.dao.proposal.proposal.api.PageParameters;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -46,7 +46,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP routes that read meetings. Meetings of public spaces need no sign-in. */
-@Path(MeetingCalls.PATH)
+@Path(MeetingRouteSteps.PATH)
 @Tag(name = "meetings")
 @Problems({"not-found", "membership-unknown"})
 public class MeetingReadResource {
@@ -54,7 +54,7 @@ public class MeetingReadResource {
     private final MeetingReads meetings;
     private final MeetingListReads lists;
     private final MeetingCalendar calendar;
-    private final MeetingCalls calls;
+    private final MeetingRouteSteps calls;
     private final Memberships members;
     private final ConditionalResponses responses;
     private final CurrentCaller caller;
@@ -65,7 +65,7 @@ public class MeetingReadResource {
             MeetingReads meetings,
             MeetingListReads lists,
             MeetingCalendar calendar,
-            MeetingCalls calls,
+            MeetingRouteSteps calls,
             Memberships members,
             ConditionalResponses responses,
             CurrentCaller caller,
@@ -113,9 +113,9 @@ public class MeetingReadResource {
             List<MeetingSummary> rows =
                     mine != null && mine
                             ? mine(spaceId, before)
-                            : ofSpace(Refusals.required("spaceId", spaceId), before);
+                            : ofSpace(MeetingRefusals.required("spaceId", spaceId), before);
             return Response.ok(Page.of(rows, size, last -> Cursor.encode(last.id())))
-                    .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                    .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                     .build();
         });
     }
@@ -135,7 +135,7 @@ public class MeetingReadResource {
             @QueryParam("version") @Nullable Integer version,
             @HeaderParam(HttpHeaders.IF_NONE_MATCH) @Nullable String ifNoneMatch) {
         return memory.answer(() -> {
-            MeetingReads.Shown shown = meetings.require(id, version == null ? 0 : version);
+            MeetingReads.CachedMeeting shown = meetings.require(id, version == null ? 0 : version);
             Meeting meeting = shown.meeting();
             calls.requireVisible(meeting);
             boolean seesAll =
@@ -168,11 +168,11 @@ public class MeetingReadResource {
     }
 
     private List<MeetingSummary> ofSpace(UUID spaceId, UUID before) {
-        Refusals.require(
+        MeetingRefusals.require(
                 calls.seesSpace(spaceId),
                 PlatformProblem.NOT_FOUND,
                 "There is no such space, or you may not see it.");
-        MeetingListReads.Lists found = lists.ofSpace(spaceId, before);
+        MeetingListReads.SpaceMeetingLists found = lists.ofSpace(spaceId, before);
         if (found.all().equals(found.noticed()) || calls.hasRole(spaceId, SpaceRole.ADMIN)) {
             return found.all();
         }

@@ -14,10 +14,10 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import com.rechain.dao.proposal.ProposalConfig;
-import com.rechain.dao.proposal.meeting.MeetingCalls;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
+import com.rechain.dao.proposal.meeting.MeetingRouteSteps;
 import com.rechain.dao.proposal.meeting.MeetingRows;
-import com.rechain.dao.proposal.meeting.Refusals;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -29,7 +29,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class MeetingReads {
 
-    private final TieredCache<UUID, Shown> cache;
+    private final TieredCache<UUID, CachedMeeting> cache;
     private final MeetingRows rows;
     private final ReplicaReads reads;
     private final Freshness freshness;
@@ -51,14 +51,14 @@ public class MeetingReads {
         this.json = json;
         cache =
                 caches.create(
-                        CacheSpec.<UUID, Shown>named("agendas")
+                        CacheSpec.<UUID, CachedMeeting>named("agendas")
                                 .keyedBy("a meeting's id", UUID::fromString)
                                 .holding(
                                         "the meeting, and its responses for members and guests",
                                         shown -> 3 * shown.forMembers().json().length)
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .upTo(config.cache().maximumBytes())
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(MeetingLifecycle.tag(id)))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
@@ -66,34 +66,35 @@ public class MeetingReads {
     }
 
     /** A meeting with its serialized responses. The one for non-members omits how to join. */
-    record Shown(Meeting meeting, PreparedResponse forMembers, PreparedResponse forGuests) {}
+    record CachedMeeting(
+            Meeting meeting, PreparedResponse forMembers, PreparedResponse forGuests) {}
 
     /** Returns the meeting, and reloads it if the cached one is older than {@code leastVersion}. */
-    Shown require(UUID id, long leastVersion) {
-        Optional<Shown> known =
+    CachedMeeting require(UUID id, long leastVersion) {
+        Optional<CachedMeeting> known =
                 freshness.fromCache(requiredMicros -> cache.get(id, requiredMicros).find());
         if (known.map(shown -> shown.meeting().version()).orElse(0L) < leastVersion) {
             MemoryFirst.leaveEventLoop();
             known = cache.get(id, time.latest()).find();
         }
-        return known.orElseThrow(() -> Refusals.noMeeting(id));
+        return known.orElseThrow(() -> MeetingRefusals.noMeeting(id));
     }
 
-    private Versioned<Optional<Shown>> load(UUID id, long requiredMicros) {
+    private Versioned<Optional<CachedMeeting>> load(UUID id, long requiredMicros) {
         Versioned<Optional<Meeting>> found =
                 reads.read(requiredMicros, connection -> rows.find(connection, id));
         return new Versioned<>(found.version(), found.value().map(this::shown));
     }
 
-    private Shown shown(Meeting meeting) {
+    private CachedMeeting shown(Meeting meeting) {
         ObjectNode forGuests = json.valueToTree(meeting);
         forGuests.withObjectProperty("details").putNull("joining");
         forGuests
                 .findParents("joiningHash")
                 .forEach(notice -> ((ObjectNode) notice).putNull("joiningHash"));
-        return new Shown(
+        return new CachedMeeting(
                 meeting,
-                response(meeting, MeetingCalls.etag(meeting), meeting),
+                response(meeting, MeetingRouteSteps.etag(meeting), meeting),
                 response(meeting, "\"" + meeting.version() + "-guest\"", forGuests));
     }
 

@@ -84,7 +84,7 @@ class MeetingVoteKind implements VoteKind {
 
     @Override
     public void onCanceled(ProposalRow vote) {
-        Cancellation why = Objects.requireNonNull(vote.milestones().cancellation());
+        Cancellation why = Objects.requireNonNull(vote.timestamps().cancellation());
         recordEnd(vote, new MeetingVoteEnded(vote.id(), new MeetingVoteEnded.Canceled(why)));
     }
 
@@ -100,7 +100,8 @@ class MeetingVoteKind implements VoteKind {
     }
 
     private void recordEnd(ProposalRow vote, MeetingVoteEnded ended) {
-        meetings.change(part(vote).meetingId(), change -> new VoteOrder(change).recordEnd(ended));
+        meetings.change(
+                part(vote).meetingId(), change -> new AgendaVoting(change).recordEnd(ended));
     }
 
     private static MeetingPart part(ProposalRow vote) {

@@ -10,8 +10,8 @@ import com.rechain.dao.proposal.ProposalProblem;
 import com.rechain.dao.proposal.comment.discussion.Discussions;
 import com.rechain.dao.proposal.meeting.MeetingChange;
 import com.rechain.dao.proposal.meeting.MeetingLifecycle;
+import com.rechain.dao.proposal.meeting.MeetingRefusals;
 import com.rechain.dao.proposal.meeting.Participant;
-import com.rechain.dao.proposal.meeting.Refusals;
 import com.rechain.dao.proposal.proposal.ProposalRow;
 import com.rechain.dao.proposal.proposal.access.AccessOutcome;
 import com.rechain.dao.proposal.proposal.lifecycle.kind.CertifiedResult;
@@ -57,21 +57,21 @@ public class MeetingVoteService {
     public record OpenedVote(Meeting meeting, Publication publication) {}
 
     public OpenedVote open(UUID id, Opening opening) {
-        spaces.refusalIfClosed(meetings.require(id).spaceId()).ifPresent(Refusals::refuse);
+        spaces.refusalIfClosed(meetings.require(id).spaceId()).ifPresent(MeetingRefusals::refuse);
         Meeting meeting =
                 meetings.change(
                         id,
                         change ->
-                                new VoteOrder(change)
+                                new AgendaVoting(change)
                                         .open(opening)
                                         .ifPresent(vote -> publish(vote, change)));
-        UUID proposalId = VoteOrder.votesOn(meeting, opening.subjectId()).getLast().proposalId();
+        UUID proposalId = AgendaVoting.votesOn(meeting, opening.subjectId()).getLast().proposalId();
         return new OpenedVote(meeting, Publication.of(proposals.find(proposalId).orElseThrow()));
     }
 
     /** Publishes all items of a postal meeting, in the transaction of its notice. */
     public void openAll(MeetingChange change, UUID by) {
-        new VoteOrder(change).openAll(by).forEach(vote -> publish(vote, change));
+        new AgendaVoting(change).openAll(by).forEach(vote -> publish(vote, change));
     }
 
     public Meeting recordResult(
@@ -86,7 +86,9 @@ public class MeetingVoteService {
     /** Cancels the proposal of a vote whose ballot box is canceled. Idempotent. */
     public Meeting recordCancellation(UUID id, MeetingsApi.Canceled vote) {
         stops.cancelUndecided(
-                voteOf(id, vote.proposalId()).id(), vote.by(), Refusals.reason(vote.reason()));
+                voteOf(id, vote.proposalId()).id(),
+                vote.by(),
+                MeetingRefusals.reason(vote.reason()));
         return meetings.require(id);
     }
 
@@ -134,11 +136,11 @@ public class MeetingVoteService {
                         : meeting.votes().stream()
                                 .allMatch(
                                         vote -> vote.outcome() == null || vote.countsForNothing());
-        Refusals.require(
+        MeetingRefusals.require(
                 isUndecided,
                 ProposalProblem.ITEM_VOTED,
                 "The meeting has voted, so it cannot be called off. End it, and finish its minutes.");
-        Refusals.require(
+        MeetingRefusals.require(
                 change.isPostal()
                         || meeting.votes().stream().allMatch(vote -> vote.outcome() != null),
                 ProposalProblem.ITEM_VOTED,
@@ -149,7 +151,7 @@ public class MeetingVoteService {
         change.cancel(reason, by.id());
     }
 
-    private void publish(VoteOrder.NewVote vote, MeetingChange change) {
+    private void publish(AgendaVoting.NewVote vote, MeetingChange change) {
         proposals.publish(
                 vote.proposalId(), change.meeting(), vote.wording(), vote.part(), change.now());
         if (vote.part().rehearsal()) {

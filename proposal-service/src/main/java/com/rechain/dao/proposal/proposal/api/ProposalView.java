@@ -116,7 +116,7 @@ public record ProposalView(
     public static ProposalView of(ProposalRow row, Instant now) {
         Proposal.Identity identity = row.identity();
         Wording wording = row.wording();
-        ProposalTimestamps milestones = row.milestones();
+        ProposalTimestamps milestones = row.timestamps();
         MovedEnd moved = row.movedEnd();
         List<Integer> withdrawn = row.withdrawals().choices();
         return new ProposalView(
@@ -138,9 +138,9 @@ public record ProposalView(
                 row.stateAt(now),
                 row.certifiedOutcome(),
                 wording.plan().actionsJson().toString(),
-                row.enactment().actionsHash(),
+                row.signingAndExecution().actionsHash(),
                 TimelockView.of(row),
-                SigningView.of(row.enactment()),
+                SigningView.of(row.signingAndExecution()),
                 wording.startsAt(),
                 wording.endsAt(),
                 moved == null ? null : moved.scheduledEndsAt(),
@@ -151,8 +151,8 @@ public record ProposalView(
                 milestones.startedAt(),
                 milestones.cancellation(),
                 milestones.concludedAt(),
-                row.enactment().executedAt(),
-                row.enactment().veto(),
+                row.signingAndExecution().executedAt(),
+                row.signingAndExecution().veto(),
                 row.links().runoffOf(),
                 row.links().runoffProposalId(),
                 row.meeting(),

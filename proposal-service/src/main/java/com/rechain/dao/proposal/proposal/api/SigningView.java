@@ -15,7 +15,7 @@ public record SigningView(
 
     /** The view for a proposal; null if no signatures are needed. */
     static @Nullable SigningView of(SigningAndExecution enactment) {
-        FrozenSettings terms = enactment.terms();
+        FrozenSettings terms = enactment.frozenSettings();
         return terms == null || terms.signOffs() == 0
                 ? null
                 : new SigningView(terms.signOffs(), terms.signRole(), enactment.signatures());

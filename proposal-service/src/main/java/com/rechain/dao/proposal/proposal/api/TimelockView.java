@@ -35,7 +35,7 @@ public record TimelockView(
         if (plan.isEmpty()) {
             return null;
         }
-        FrozenSettings terms = row.enactment().terms();
+        FrozenSettings terms = row.signingAndExecution().frozenSettings();
         Timelock lock = row.timeline().timelock();
         return new TimelockView(
                 terms == null ? plan.delaySeconds() : Long.valueOf(terms.delaySeconds()),

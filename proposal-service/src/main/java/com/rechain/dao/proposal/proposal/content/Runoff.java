@@ -56,7 +56,7 @@ public record Runoff(Rules first, Cause cause, List<Integer> options, int electe
      */
     public Wording wording(Wording before, Duration period, Instant now) {
         Wording next =
-                Inheritance.withChoices(choices(before.choices()), before, first.isElection())
+                FollowUpContent.withChoices(choices(before.choices()), before, first.isElection())
                         .withRules(rules().canonical())
                         .during(now, now.plus(period));
         return elected > 0 ? next.withoutActions() : next;

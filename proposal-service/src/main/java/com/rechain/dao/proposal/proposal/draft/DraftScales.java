@@ -17,7 +17,7 @@ import com.rechain.dao.proposal.proposal.draft.ContentCheck.Verdict;
 import com.rechain.dao.proposal.proposal.state.ProposalChanged;
 import com.rechain.dao.proposal.proposal.state.ProposalStatus;
 import com.rechain.dao.proposal.proposal.state.Transition;
-import com.rechain.dao.proposal.space.directory.SpaceDecimals;
+import com.rechain.dao.proposal.space.directory.WeightDecimalsReported;
 import com.rechain.dao.tally.json.StrictJson;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
@@ -108,7 +108,7 @@ public class DraftScales {
     }
 
     /** Converts a space's drafts to its new decimals. A draft that does not fit keeps its own. */
-    void follow(@Observes SpaceDecimals space) {
+    void convertDrafts(@Observes WeightDecimalsReported space) {
         List<UUID> outdated =
                 primary.call(Sql.of(OUTDATED).with(space.spaceId(), space.decimals())::ids);
         for (UUID id : outdated) {

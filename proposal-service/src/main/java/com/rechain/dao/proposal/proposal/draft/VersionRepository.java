@@ -15,7 +15,7 @@ import java.util.UUID;
 /** Stores every version of a proposal's content. */
 @ApplicationScoped
 public class VersionRepository {
-    private static final String KEEP =
+    private static final String INSERT =
             """
             INSERT INTO proposal_version (proposal_id, revision, editor_id, edited_at, content)
             VALUES (:proposal, :revision, :editor, :editedAt, :content)\
@@ -38,7 +38,7 @@ public class VersionRepository {
     @Transactional(TxType.MANDATORY)
     public void save(Proposal proposal, UUID editorId, Instant now) {
         String content = UncheckedJson.text(json, ContentPatch.contentOf(proposal.wording()));
-        entities.createNativeQuery(KEEP)
+        entities.createNativeQuery(INSERT)
                 .setParameter("proposal", Ids.toBytes(proposal.id()))
                 .setParameter("revision", proposal.revisions().revision())
                 .setParameter("editor", Ids.toBytes(editorId))

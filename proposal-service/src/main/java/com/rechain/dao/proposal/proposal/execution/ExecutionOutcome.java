@@ -17,11 +17,12 @@ public sealed interface ExecutionOutcome {
     record NotOpen(ProposalState actual, @Nullable Instant eta) implements ExecutionOutcome {}
 
     /** The actions wait until the predecessor is executed. */
-    record Waits(ProposalState actual, UUID predecessorId) implements ExecutionOutcome {}
+    record WaitsForPredecessor(ProposalState actual, UUID predecessorId)
+            implements ExecutionOutcome {}
 
     /** An action is being carried out now. */
     record ActionRunning() implements ExecutionOutcome {}
 
     /** The action is not manual, or actions before it are not done. */
-    record NotItsTurn(int position) implements ExecutionOutcome {}
+    record NotNextManualAction(int position) implements ExecutionOutcome {}
 }

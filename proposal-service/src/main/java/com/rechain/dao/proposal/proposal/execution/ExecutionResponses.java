@@ -22,7 +22,7 @@ final class ExecutionResponses {
             case ExecutionOutcome.Gone(UUID id) -> ProblemResponses.of(AccessOutcome.notFound(id));
             case ExecutionOutcome.NotOpen(ProposalState actual, Instant eta) ->
                     ProblemResponses.of(notOpen(actual, eta));
-            case ExecutionOutcome.Waits(ProposalState actual, UUID predecessorId) ->
+            case ExecutionOutcome.WaitsForPredecessor(ProposalState actual, UUID predecessorId) ->
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT
                                     .with(
@@ -31,7 +31,7 @@ final class ExecutionResponses {
                                     .and("predecessorId", predecessorId));
             case ExecutionOutcome.ActionRunning _ ->
                     ProblemResponses.of(ProposalProblem.executionUnderWay());
-            case ExecutionOutcome.NotItsTurn(int position) ->
+            case ExecutionOutcome.NotNextManualAction(int position) ->
                     ProblemResponses.of(
                             ProposalProblem.ACTION_NOT_OPEN
                                     .with(

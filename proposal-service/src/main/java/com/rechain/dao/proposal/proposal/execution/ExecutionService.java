@@ -119,7 +119,7 @@ public class ExecutionService {
                 new LeasedAction(
                         proposal.identity(),
                         proposal.wording().title(),
-                        Objects.requireNonNull(proposal.enactment().actionsHash()),
+                        Objects.requireNonNull(proposal.signingAndExecution().actionsHash()),
                         action(proposal, row),
                         proposal.scale().decimals(),
                         row.position(),

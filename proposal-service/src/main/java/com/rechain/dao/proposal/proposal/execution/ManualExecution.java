@@ -34,7 +34,7 @@ public class ManualExecution {
 
     ExecutionView view(ProposalRow row) {
         return ExecutionView.of(
-                row, actions.of(row.id()), actions.attempts(row.id()), clock.instant());
+                row, actions.list(row.id()), actions.attempts(row.id()), clock.instant());
     }
 
     /** Retries all actions that are not done, at once. */
@@ -55,7 +55,7 @@ public class ManualExecution {
                 id,
                 (proposal, now) -> {
                     if (!isNextManualAction(proposal, position)) {
-                        return new ExecutionOutcome.NotItsTurn(position);
+                        return new ExecutionOutcome.NotNextManualAction(position);
                     }
                     actions.markDone(id, position, by, note, now);
                     return continueNow(proposal, now);
@@ -80,7 +80,8 @@ public class ManualExecution {
         }
         UUID predecessor = proposal.plan().predecessorId();
         if (predecessor != null && !proposals.isFulfilled(predecessor)) {
-            return Optional.of(new ExecutionOutcome.Waits(proposal.stateAt(now), predecessor));
+            return Optional.of(
+                    new ExecutionOutcome.WaitsForPredecessor(proposal.stateAt(now), predecessor));
         }
         return proposal.lease().isHeldAt(now)
                 ? Optional.of(new ExecutionOutcome.ActionRunning())

@@ -66,11 +66,11 @@ public record Publication(
                 Objects.requireNonNull(wording.startsAt(), "The proposal has no start"),
                 moved == null ? wording.endsAt() : moved.scheduledEndsAt(),
                 Objects.requireNonNull(
-                        row.milestones().publishedAt(), "The proposal is not published"),
+                        row.timestamps().publishedAt(), "The proposal is not published"),
                 wording.labels(),
                 wording.plan().isEmpty() ? null : wording.plan().actionsJson(),
-                row.enactment().actionsHash(),
-                row.enactment().terms(),
+                row.signingAndExecution().actionsHash(),
+                row.signingAndExecution().frozenSettings(),
                 row.links().runoffOf(),
                 WeightAmounts.hasAmounts(wording) ? row.scale().decimals() : null,
                 row.meeting());

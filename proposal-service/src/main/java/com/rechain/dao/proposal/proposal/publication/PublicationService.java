@@ -41,7 +41,7 @@ public class PublicationService {
     /** The wording of a published proposal, also after its vote. */
     Optional<PublishedWording> wording(UUID id) {
         return ProposalRows.find(primary, id)
-                .filter(row -> row.milestones().publishedAt() != null)
+                .filter(row -> row.timestamps().publishedAt() != null)
                 .map(row -> {
                     Publication published = Publication.of(row);
                     return new PublishedWording(
@@ -70,7 +70,7 @@ public class PublicationService {
     }
 
     private static boolean isUndecided(ProposalRow row) {
-        ProposalTimestamps milestones = row.milestones();
+        ProposalTimestamps milestones = row.timestamps();
         return milestones.publishedAt() != null && milestones.concludedAt() == null;
     }
 }

@@ -16,7 +16,7 @@ import java.util.UUID;
 public class SortKeyHistory {
     private static final String INCREMENT_CHANGE_NUMBER =
             "UPDATE proposal_sort_counter SET last_change = last_change + 1 WHERE id = 1";
-    private static final String KEEP =
+    private static final String INSERT =
             """
             INSERT INTO proposal_sort_history (change_number, proposal_id, listed_at, ends_at, changed_at)
             VALUES ((SELECT last_change FROM proposal_sort_counter WHERE id = 1), :proposal, :listedAt, :endsAt, :now)\
@@ -39,7 +39,7 @@ public class SortKeyHistory {
             return;
         }
         entities.createNativeQuery(INCREMENT_CHANGE_NUMBER).executeUpdate();
-        entities.createNativeQuery(KEEP)
+        entities.createNativeQuery(INSERT)
                 .setParameter("proposal", Ids.toBytes(proposalId))
                 .setParameter("listedAt", before.listedAt())
                 .setParameter("endsAt", before.endsAt())

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the sort key of the last row
  * @param id the id of the last row
- * @param changes the latest {@code SortKeyHistory} change number when the first page was read.
+ * @param changeNumber the latest {@code SortKeyHistory} change number when the first page was read.
  *     Later pages sort by the keys of that time. Null if keys cannot change, and in older cursors
  */
-public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long changes) {
+public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long changeNumber) {
     private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
     private static final int PARTS = 3;
     private static final Pattern ORDER = Pattern.compile("([A-Z_]+)(?:#([0-9]{1,18}))?");
@@ -47,6 +47,7 @@ public record ListCursor(ListSort sort, Instant key, UUID id, @Nullable Long cha
     }
 
     public String text() {
-        return Cursor.encode(changes == null ? sort.name() : sort.name() + '#' + changes, key, id);
+        return Cursor.encode(
+                changeNumber == null ? sort.name() : sort.name() + '#' + changeNumber, key, id);
     }
 }

@@ -92,7 +92,7 @@ public final class ProposalListQuery {
 
     private List<ListRow> read(Connection connection) throws SQLException {
         // On a later page, sort by the keys as they were when the first page was read.
-        Long firstPageChangeNumber = keysChange && cursor != null ? cursor.changes() : null;
+        Long firstPageChangeNumber = keysChange && cursor != null ? cursor.changeNumber() : null;
         Sql sql = firstPageChangeNumber == null ? byCurrentKeys() : byKeysAt(firstPageChangeNumber);
         return sql.list(connection, row -> row(row, firstPageChangeNumber));
     }

@@ -54,10 +54,10 @@ public class SpaceDirectory {
                                 .sharing(
                                         "its slug, name, visibility and whether it is closed",
                                         Codec.json(json, SpaceReference.class))
-                                .living(config.cache().ttl())
+                                .expiringAfter(config.cache().ttl())
                                 .keptUnderLease()
-                                .absentFor(NOT_FOUND_TTL)
-                                .upTo(config.cache().maximumBytes())
+                                .cachingAbsenceFor(NOT_FOUND_TTL)
+                                .limitedToBytes(config.cache().maximumBytes())
                                 .taggedBy(id -> List.of(tag(id)))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()

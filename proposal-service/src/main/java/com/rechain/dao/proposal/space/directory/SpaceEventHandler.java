@@ -19,14 +19,14 @@ public class SpaceEventHandler implements EventHandler {
 
     private final SpaceReferenceRepository references;
     private final jakarta.enterprise.event.Event<SpaceChanged> changed;
-    private final jakarta.enterprise.event.Event<SpaceDecimals> decimals;
+    private final jakarta.enterprise.event.Event<WeightDecimalsReported> decimals;
     private final EventPayloads payloads;
 
     SpaceEventHandler(
             SpaceReferenceRepository references,
             EventPayloads payloads,
             jakarta.enterprise.event.Event<SpaceChanged> changed,
-            jakarta.enterprise.event.Event<SpaceDecimals> decimals) {
+            jakarta.enterprise.event.Event<WeightDecimalsReported> decimals) {
         this.references = references;
         this.payloads = payloads;
         this.changed = changed;
@@ -67,7 +67,7 @@ public class SpaceEventHandler implements EventHandler {
         }
         changed.fire(new SpaceChanged(space.id()));
         if (facts.weightDecimals() != null) {
-            decimals.fire(new SpaceDecimals(space.id(), facts.weightDecimals()));
+            decimals.fire(new WeightDecimalsReported(space.id(), facts.weightDecimals()));
         }
     }
 }

@@ -24,7 +24,7 @@ import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.test.fake.SampleKeys;
+import com.rechain.dao.test.fake.SampleFileKeys;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
@@ -47,8 +47,8 @@ class ModeratedFilesIT {
     @Inject ObjectMapper json;
 
     private final FakeServiceEvents events = new FakeServiceEvents();
-    private final FileKey roof = SampleKeys.picture();
-    private final FileKey neighbour = SampleKeys.picture();
+    private final FileKey roof = SampleFileKeys.picture();
+    private final FileKey neighbour = SampleFileKeys.picture();
     private FakeSpace space;
     private UUID member;
     private UUID moderator;

@@ -14,7 +14,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.nullValue;
 
 import com.rechain.dao.devstack.backing.BackingServices;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
@@ -60,7 +60,7 @@ class ModerationIT {
         given().get(page, proposal)
                 .then()
                 .body("discussion.open", equalTo(true))
-                .header("Cache-Control", Caching.FOR_EVERYONE);
+                .header("Cache-Control", CacheControlValues.FOR_EVERYONE);
 
         as(moderator)
                 .body(REASON)

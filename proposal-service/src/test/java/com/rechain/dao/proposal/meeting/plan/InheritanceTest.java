@@ -12,7 +12,7 @@ import com.rechain.dao.proposal.meeting.Motions;
 import com.rechain.dao.proposal.proposal.PreparedProposal;
 import com.rechain.dao.proposal.proposal.Proposal;
 import com.rechain.dao.proposal.proposal.action.ActionPlan;
-import com.rechain.dao.proposal.proposal.content.Inheritance;
+import com.rechain.dao.proposal.proposal.content.FollowUpContent;
 import com.rechain.dao.proposal.proposal.content.Wording;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
@@ -50,7 +50,7 @@ class InheritanceTest {
                         NOW,
                         ActionPlan.NONE);
 
-        Wording next = Inheritance.withChoices(List.of("Bo", "Chen"), first, true);
+        Wording next = FollowUpContent.withChoices(List.of("Bo", "Chen"), first, true);
 
         assertThat(next)
                 .hasNoNullFieldsOrProperties()
@@ -136,7 +136,7 @@ class InheritanceTest {
                         9,
                         null);
 
-        Meeting copy = new Copies(source, NOW).draft(new CopyRequest(null, null));
+        Meeting copy = new MeetingCopier(source, NOW).draft(new CopyRequest(null, null));
 
         assertThat(copy)
                 .usingRecursiveComparison()
@@ -199,7 +199,7 @@ class InheritanceTest {
                         null,
                         null);
 
-        assertThat(Copies.rescheduled(postal, NOW.plusSeconds(copied)))
+        assertThat(MeetingCopier.rescheduled(postal, NOW.plusSeconds(copied)))
                 .isEqualTo(postal.during(NOW.plusSeconds(start), NOW.plusSeconds(end)));
     }
 

@@ -110,7 +110,7 @@ class DraftIT {
         UUID author = space.aMember(5);
         aDraft(space.id(), author);
 
-        users.goAway();
+        users.startOutage();
         try {
             as(author)
                     .body(draft(space.id()))
@@ -120,7 +120,7 @@ class DraftIT {
                     .header("Retry-After", equalTo("1"))
                     .body("code", equalTo("membership-unknown"));
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
 
         as(author)

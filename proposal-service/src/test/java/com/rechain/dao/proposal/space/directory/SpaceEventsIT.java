@@ -83,12 +83,12 @@ class SpaceEventsIT {
         FakeSpace space = users.aSpace("UNLISTED");
 
         assertThat(visibility(space.id())).isEqualTo(SpaceVisibility.UNLISTED);
-        users.goAway();
+        users.startOutage();
         try {
             assertThat(visibility(space.id())).isEqualTo(SpaceVisibility.UNLISTED);
             assertThat(spaces.find(UUID.randomUUID())).isInstanceOf(DirectoryLookup.Unknown.class);
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

@@ -34,7 +34,9 @@ public record Arithmetic(
     /** Compares the participation with the quorum, using a meeting's attendance. */
     public static Arithmetic quorum(QuorumRule rule, Measures measures, Eligibility eligible) {
         Rational measured =
-                measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots));
+                measures.of(
+                        rule.base(),
+                        eligible.attendance().orElseGet(measures::attendanceFromBallots));
         return switch (rule.threshold()) {
             case Threshold.Amount(BigInteger amount) ->
                     new Arithmetic(rule.base().code(), measured, amount, ALL, rule.comparison());
@@ -57,7 +59,9 @@ public record Arithmetic(
         return new Arithmetic(
                 rule.base().code(),
                 measures.inFavour(),
-                measures.of(rule.base(), eligible.attendance().orElseGet(measures::byBallots)),
+                measures.of(
+                        rule.base(),
+                        eligible.attendance().orElseGet(measures::attendanceFromBallots)),
                 rule.fraction(),
                 rule.comparison());
     }
@@ -82,7 +86,7 @@ public record Arithmetic(
         return new Arithmetic(
                 rule.base().code(),
                 measures.vetoing(),
-                measures.of(rule.base(), measures.byBallots()),
+                measures.of(rule.base(), measures.attendanceFromBallots()),
                 rule.fraction(),
                 rule.comparison());
     }

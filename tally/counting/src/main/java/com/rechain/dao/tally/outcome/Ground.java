@@ -49,7 +49,7 @@ public record Ground(Rule rule, List<Integer> options) {
         grounds.add(new Ground(Rule.WITHDRAWAL, numbers(result.at("/eligible/withdrawn"))));
         DecidedBy by = DecidedBy.of(result);
         if (by != DecidedBy.QUORUM && by != DecidedBy.SURVEY) {
-            grounds.addAll(new Shortfalls(rules, result).all());
+            grounds.addAll(new MissedThresholds(rules, result).all());
             grounds.add(new Ground(Rule.SECOND_ROUND, numbers(result.at("/election/secondRound"))));
         }
         if ((by == DecidedBy.TIE || by == DecidedBy.SEATS) && !result.has("drawn")) {

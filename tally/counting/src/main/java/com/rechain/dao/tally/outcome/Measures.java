@@ -81,7 +81,7 @@ public record Measures(
     }
 
     /** The attendance, derived from the ballots alone. */
-    Present byBallots() {
+    Present attendanceFromBallots() {
         return new Present(cast.ballots() + eligible.represented(), cast.weight());
     }
 

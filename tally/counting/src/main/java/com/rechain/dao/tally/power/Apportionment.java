@@ -22,11 +22,11 @@ public final class Apportionment {
     private Apportionment() {}
 
     /** A delegate's rounding remainder, and the hash that breaks ties between equal remainders. */
-    private record Claim(int index, BigInteger remainder, byte[] lot) {
-        private static final Comparator<Claim> ORDER =
-                Comparator.comparing(Claim::remainder)
+    private record RoundingRemainder(int index, BigInteger remainder, byte[] tieBreakHash) {
+        private static final Comparator<RoundingRemainder> ORDER =
+                Comparator.comparing(RoundingRemainder::remainder)
                         .reversed()
-                        .thenComparing(Claim::lot, Arrays::compareUnsigned);
+                        .thenComparing(RoundingRemainder::tieBreakHash, Arrays::compareUnsigned);
     }
 
     /**
@@ -64,21 +64,25 @@ public final class Apportionment {
     /**
      * Divides {@code total} by {@code shares} of {@code whole}.
      *
-     * @param lots gives, by index, the order of parts with the same remainder
+     * @param tieBreakHashes gives, by index, the order of parts with the same remainder
      */
     private static List<BigInteger> divide(
-            BigInteger total, BigInteger whole, List<BigInteger> shares, IntFunction<byte[]> lots) {
+            BigInteger total,
+            BigInteger whole,
+            List<BigInteger> shares,
+            IntFunction<byte[]> tieBreakHashes) {
         List<BigInteger> parts = new ArrayList<>();
-        List<Claim> claims = new ArrayList<>();
+        List<RoundingRemainder> claims = new ArrayList<>();
         for (int i = 0; i < shares.size(); i++) {
             BigInteger[] part = total.multiply(shares.get(i)).divideAndRemainder(whole);
             parts.add(part[0]);
             if (part[1].signum() > 0) {
-                claims.add(new Claim(i, part[1], lots.apply(i)));
+                claims.add(new RoundingRemainder(i, part[1], tieBreakHashes.apply(i)));
             }
         }
         BigInteger notGiven = whole.subtract(sum(shares));
-        for (Claim claim : winners(claims, total.multiply(notGiven).mod(whole), whole)) {
+        for (RoundingRemainder claim :
+                winners(claims, total.multiply(notGiven).mod(whole), whole)) {
             parts.set(claim.index(), parts.get(claim.index()).add(BigInteger.ONE));
         }
         return parts;
@@ -89,10 +93,11 @@ public final class Apportionment {
      *
      * @param kept the remainder of the share that is not delegated
      */
-    private static List<Claim> winners(List<Claim> claims, BigInteger kept, BigInteger whole) {
-        BigInteger lost = sum(claims.stream().map(Claim::remainder).toList()).add(kept);
+    private static List<RoundingRemainder> winners(
+            List<RoundingRemainder> claims, BigInteger kept, BigInteger whole) {
+        BigInteger lost = sum(claims.stream().map(RoundingRemainder::remainder).toList()).add(kept);
         int left = lost.divide(whole).intValueExact();
-        List<Claim> ranked = claims.stream().sorted(Claim.ORDER).toList();
+        List<RoundingRemainder> ranked = claims.stream().sorted(RoundingRemainder.ORDER).toList();
         boolean keepsOne = left > 0 && kept.compareTo(ranked.get(left - 1).remainder()) > 0;
         return ranked.subList(0, keepsOne ? left - 1 : left);
     }

@@ -51,7 +51,7 @@ public record Flow(UUID ownerId, List<Hop> path, BigInteger amount) {
     }
 
     /** Extends the path by one delegation, which passes on {@code part} of the amount. */
-    Flow handedOn(Delegation delegation, BigInteger part) {
+    Flow extendedBy(Delegation delegation, BigInteger part) {
         List<Hop> longer = new ArrayList<>(path);
         longer.add(Hop.by(delegation));
         return new Flow(ownerId, longer, part);

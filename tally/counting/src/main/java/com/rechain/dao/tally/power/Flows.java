@@ -89,7 +89,7 @@ public final class Flows {
                             .toList();
             List<BigInteger> parts = Apportionment.parts(flow.ownerId(), flow.amount(), given);
             for (int i = 0; i < given.size(); i++) {
-                addIfAny(step, flow.handedOn(given.get(i), parts.get(i)));
+                addIfAny(step, flow.extendedBy(given.get(i), parts.get(i)));
             }
         }
         return step;

@@ -29,12 +29,12 @@ final class MethodReader {
                             : reader.only("none").flag("none").map(Approving::new);
             case QUADRATIC -> reader.only("normalised").flag("normalised").map(Roots::new);
             case SCORE -> reader.only("most").whole("most", 1, Scoring.LIMIT).map(Scoring::new);
-            case BORDA -> RankingReader.positions(reader);
-            case RANKED_CHOICE -> RunoffReader.runoff(reader);
-            case STV -> RunoffReader.seats(reader);
+            case BORDA -> RankedMethodReader.positions(reader);
+            case RANKED_CHOICE -> RunoffMethodReader.runoff(reader);
+            case STV -> RunoffMethodReader.seats(reader);
             case BUDGET -> budget(reader);
-            case COPELAND -> RankingReader.duels(reader);
-            case SCHULZE -> RankingReader.paths(reader);
+            case COPELAND -> RankedMethodReader.duels(reader);
+            case SCHULZE -> RankedMethodReader.paths(reader);
         };
     }
 
@@ -51,7 +51,7 @@ final class MethodReader {
             // Only validated here: ProvisionsReader stores the value.
             reader.flag("secondRound");
         }
-        return complete(
+        return buildIfFaultless(
                 reader,
                 () ->
                         new Method.Electing(
@@ -74,7 +74,7 @@ final class MethodReader {
                     "rounds-of-system",
                     "This voting system has no rounds. Use LISTED, REVERSED or SEEDED.");
         }
-        return complete(
+        return buildIfFaultless(
                 reader,
                 () ->
                         new Budget(
@@ -87,8 +87,8 @@ final class MethodReader {
 
     /** Reads how ties are broken: {@code tieBreak} and, for a draw, its {@code seed}. */
     static Optional<Level> level(ObjectReader reader) {
-        Optional<TieBreak> how = reader.coded("tieBreak", TieBreak.class);
-        if (how.equals(Optional.of(TieBreak.SEEDED))) {
+        Optional<TieBreak> tieBreakRule = reader.coded("tieBreak", TieBreak.class);
+        if (tieBreakRule.equals(Optional.of(TieBreak.SEEDED))) {
             return Seeds.read("seed", reader).map(seed -> new Level(TieBreak.SEEDED, seed));
         }
         if (reader.has("seed")) {
@@ -97,11 +97,11 @@ final class MethodReader {
                     "seed-without-draw",
                     "A seed is used only with tieBreak SEEDED. Leave this field out.");
         }
-        return how.map(tieBreak -> new Level(tieBreak, null));
+        return tieBreakRule.map(tieBreak -> new Level(tieBreak, null));
     }
 
     // Builds the method unless the reader has a fault, so all fields are then present.
-    static Optional<Method> complete(ObjectReader reader, Supplier<Method> method) {
+    static Optional<Method> buildIfFaultless(ObjectReader reader, Supplier<Method> method) {
         return reader.isFaultless() ? Optional.of(method.get()) : Optional.empty();
     }
 }

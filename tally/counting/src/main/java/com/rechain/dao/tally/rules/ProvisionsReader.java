@@ -41,7 +41,7 @@ final class ProvisionsReader {
                                 .orElse(false),
                 flag("paper"),
                 json.path("delegation").has("mostOwners") ? mostOwners() : 0,
-                part("token", TokenReader::read));
+                part("token", TokenRuleReader::read));
     }
 
     private long mostOwners() {

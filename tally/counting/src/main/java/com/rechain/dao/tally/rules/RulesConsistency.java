@@ -20,7 +20,7 @@ final class RulesConsistency {
                     SystemName.BUDGET);
 
     /** Systems whose outcome can be certain before the end. */
-    private static final Set<SystemName> FORESEEABLE =
+    private static final Set<SystemName> CAN_END_EARLY =
             EnumSet.of(SystemName.BASIC, SystemName.OPTIMISTIC, SystemName.SINGLE_CHOICE);
 
     /** Systems in which options do not compete for one place. */
@@ -118,7 +118,7 @@ final class RulesConsistency {
                     "super-quorum-of-system",
                     "Only the voting system basic can have a super-quorum. Leave this field out.");
         }
-        if (ending.early() && !FORESEEABLE.contains(system)) {
+        if (ending.early() && !CAN_END_EARLY.contains(system)) {
             reader.fault(
                     "ending.early",
                     "early-end-of-system",

@@ -87,7 +87,7 @@ final class RulesReader {
                         provisions,
                         edition);
         MeetingConsistency.check(rules, reader);
-        TokenReader.checkFit(rules, reader);
+        TokenRuleReader.checkFit(rules, reader);
         return reader.isFaultless()
                 ? new Parsed.Accepted<>(rules)
                 : new Parsed.Refused<>(reader.faults());

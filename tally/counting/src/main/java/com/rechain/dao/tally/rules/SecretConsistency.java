@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** Checks that the rules of a secret vote need to know only totals, and only after the close. */
 final class SecretConsistency {
-    private static final Set<SystemName> SUMMED =
+    private static final Set<SystemName> DECIDED_BY_TOTALS =
             EnumSet.of(
                     SystemName.BASIC,
                     SystemName.OPTIMISTIC,
@@ -15,7 +15,7 @@ final class SecretConsistency {
                     SystemName.APPROVAL,
                     SystemName.BUDGET,
                     SystemName.SCORE);
-    private static final Set<QuorumBase> OF_TURNOUT =
+    private static final Set<QuorumBase> TURNOUT_BASES =
             EnumSet.of(QuorumBase.CAST, QuorumBase.TURNOUT, QuorumBase.PRESENT_OR_REPRESENTED);
 
     private final ObjectReader reader;
@@ -29,7 +29,7 @@ final class SecretConsistency {
             Optional<QuorumRule> quorum,
             Optional<Visibility> visibility,
             EndingRule ending) {
-        system.filter(name -> !SUMMED.contains(name)).ifPresent(this::refuse);
+        system.filter(name -> !DECIDED_BY_TOTALS.contains(name)).ifPresent(this::refuse);
         if (visibility.equals(Optional.of(Visibility.PUBLIC_LIVE))) {
             reader.fault(
                     "visibility",
@@ -43,7 +43,7 @@ final class SecretConsistency {
                     "A secret vote cannot end early, because its totals are known only after the close. Leave out early and superQuorum.");
         }
         if (ending.extensionSeconds() > 0
-                && quorum.filter(rule -> !OF_TURNOUT.contains(rule.base())).isPresent()) {
+                && quorum.filter(rule -> !TURNOUT_BASES.contains(rule.base())).isPresent()) {
             reader.fault(
                     "ending.extensionSeconds",
                     "extension-of-secret",

@@ -70,7 +70,7 @@ public record TokenRule(
 
     public static Parsed<TokenRule> parse(JsonNode json) {
         ObjectReader reader = ObjectReader.of(json);
-        return TokenReader.read(reader)
+        return TokenRuleReader.read(reader)
                 .<Parsed<TokenRule>>map(Parsed.Accepted::new)
                 .orElseGet(() -> new Parsed.Refused<>(reader.faults()));
     }

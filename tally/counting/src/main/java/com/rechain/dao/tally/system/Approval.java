@@ -58,7 +58,7 @@ public record Approval() implements VotingSystem, SecretSystem {
                     "choice", "list", "A list of option numbers is expected, such as [1,3].");
         }
         TreeSet<Integer> approved = new TreeSet<>();
-        BallotCheck error = SingleOptionBallots.addEach(choice, options, approved);
+        BallotCheck error = OptionNumberRules.addEach(choice, options, approved);
         if (error != null) {
             return error;
         }
@@ -94,6 +94,6 @@ public record Approval() implements VotingSystem, SecretSystem {
         OptionSums sums = new OptionSums(options);
         tally.forEachWeight((choice, weight) ->
                 ((Choice.Approved) choice).options().forEach(option -> sums.add(option, weight)));
-        return sums.of(tally.total(), tally.weightOf(new Choice.Approved(new TreeSet<>())));
+        return sums.toSums(tally.total(), tally.weightOf(new Choice.Approved(new TreeSet<>())));
     }
 }

@@ -70,7 +70,7 @@ public record Basic() implements VotingSystem, SecretSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return SingleOptionBallots.check(choice, options);
+        return OptionNumberRules.check(choice, options);
     }
 
     @Override

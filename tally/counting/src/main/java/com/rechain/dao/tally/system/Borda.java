@@ -30,7 +30,7 @@ public record Borda() implements VotingSystem {
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
         Method.Positions method = (Method.Positions) VotingSystem.method(rules);
-        return RankedBallots.of(method.partial(), method.equal()).check(choice, options);
+        return RankedBallotRules.of(method.partial(), method.equal()).check(choice, options);
     }
 
     @Override
@@ -58,12 +58,12 @@ public record Borda() implements VotingSystem {
         int above = 0;
         for (var rank : ranking.ranks()) {
             for (int option : rank) {
-                points[option - 1] = shared(options, above, rank.size());
+                points[option - 1] = sharedHalfPoints(options, above, rank.size());
             }
             above += rank.size();
         }
         if (shareRest && above < options) {
-            long rest = shared(options, above, options - above);
+            long rest = sharedHalfPoints(options, above, options - above);
             for (int i = 0; i < options; i++) {
                 points[i] = points[i] == 0 ? rest : points[i];
             }
@@ -72,7 +72,7 @@ public record Borda() implements VotingSystem {
     }
 
     /** Twice the average of the points of {@code size} places below {@code above} others. */
-    private static long shared(int options, int above, int size) {
+    private static long sharedHalfPoints(int options, int above, int size) {
         return 2L * (options - above) - (size - 1);
     }
 }

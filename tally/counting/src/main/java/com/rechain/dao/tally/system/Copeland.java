@@ -36,7 +36,7 @@ public record Copeland() implements VotingSystem {
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
         Method.Duels method = (Method.Duels) VotingSystem.method(rules);
-        return RankedBallots.of(method.partial(), method.equal()).check(choice, options);
+        return RankedBallotRules.of(method.partial(), method.equal()).check(choice, options);
     }
 
     @Override

@@ -117,7 +117,7 @@ final class EarlyDecision {
         BigInteger left = remainingWeight(current.cast(), current.eligible());
         long voters = Math.max(0, current.eligible().voters() - current.cast().ballots());
         List<Measures> corners = new ArrayList<>(List.of(current));
-        for (Way way : Way.values()) {
+        for (WeightDestination way : WeightDestination.values()) {
             corners.add(way.after(current, new Count(left, 0)));
             corners.add(way.after(current, new Count(left, voters)));
         }
@@ -129,7 +129,7 @@ final class EarlyDecision {
     }
 
     /** Where the remaining weight can go. */
-    private enum Way {
+    private enum WeightDestination {
         FOR,
         AGAINST,
         VETO,

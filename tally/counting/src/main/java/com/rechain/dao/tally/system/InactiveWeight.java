@@ -8,22 +8,22 @@ import java.util.Map;
 /** The weight of ranked ballots that no longer count, by the reason why they dropped out. */
 final class InactiveWeight {
 
-    private final Map<TransferableBallot.Place, Rational> weights =
-            new EnumMap<>(TransferableBallot.Place.class);
+    private final Map<TransferableBallot.TransferOutcome, Rational> weights =
+            new EnumMap<>(TransferableBallot.TransferOutcome.class);
 
-    void add(TransferableBallot.Place place, Rational weight) {
+    void add(TransferableBallot.TransferOutcome place, Rational weight) {
         weights.merge(place, weight, Rational::plus);
     }
 
-    Trace.Inactive shown() {
+    Trace.Inactive toTrace() {
         return new Trace.Inactive(
-                weight(TransferableBallot.Place.EXHAUSTED),
-                weight(TransferableBallot.Place.OVERVOTED),
-                weight(TransferableBallot.Place.REPEATED),
-                weight(TransferableBallot.Place.SKIPPED));
+                weight(TransferableBallot.TransferOutcome.EXHAUSTED),
+                weight(TransferableBallot.TransferOutcome.OVERVOTED),
+                weight(TransferableBallot.TransferOutcome.REPEATED),
+                weight(TransferableBallot.TransferOutcome.SKIPPED));
     }
 
-    private Rational weight(TransferableBallot.Place place) {
+    private Rational weight(TransferableBallot.TransferOutcome place) {
         return weights.getOrDefault(place, Rational.ZERO);
     }
 }

@@ -27,22 +27,22 @@ final class MultiWinnerDecision {
      * @param tied the options that are tied for the {@code openSeats}; there are more of them than
      *     seats
      */
-    record Chosen(List<Integer> winners, List<Integer> tied, int open) {
-        static Chosen of(List<Integer> winners) {
-            return new Chosen(winners, List.of(), 0);
+    record ChosenOptions(List<Integer> winners, List<Integer> tied, int openSeats) {
+        static ChosenOptions of(List<Integer> winners) {
+            return new ChosenOptions(winners, List.of(), 0);
         }
     }
 
     static Decision decide(
             List<Rational> scores,
-            Chosen chosen,
+            ChosenOptions chosen,
             Count cast,
             Rules rules,
             Eligibility eligible,
             Trace trace) {
         Measures measures = Measures.ofLeader(cast, Rational.ZERO, eligible);
         Arithmetic quorum = Arithmetic.quorum(rules.quorum(), measures, eligible);
-        List<Integer> drawn = TieResolution.draw(rules, chosen.tied(), chosen.open());
+        List<Integer> drawn = TieResolution.draw(rules, chosen.tied(), chosen.openSeats());
         List<Integer> winners = Stream.concat(chosen.winners().stream(), drawn.stream()).toList();
         Verdict verdict = verdict(rules, quorum, winners, chosen.tied());
         return new Decision(

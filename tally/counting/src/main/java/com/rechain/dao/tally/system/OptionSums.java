@@ -21,11 +21,11 @@ final class OptionSums {
         sums[option - 1] = sums[option - 1].add(more);
     }
 
-    void add(int option, BigInteger weight, long times) {
-        add(option, weight.multiply(BigInteger.valueOf(times)));
+    void add(int option, BigInteger weight, long multiplier) {
+        add(option, weight.multiply(BigInteger.valueOf(multiplier)));
     }
 
-    Sums of(Count cast, BigInteger blank) {
+    Sums toSums(Count cast, BigInteger blank) {
         return new Sums(List.of(sums), blank, cast);
     }
 

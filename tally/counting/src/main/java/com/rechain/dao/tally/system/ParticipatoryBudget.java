@@ -53,7 +53,7 @@ public record ParticipatoryBudget() implements VotingSystem, SecretSystem {
         count.spend(sums.scores());
         return MultiWinnerDecision.decide(
                 sums.scores(),
-                MultiWinnerDecision.Chosen.of(count.funded()),
+                MultiWinnerDecision.ChosenOptions.of(count.funded()),
                 sums.cast(),
                 rules,
                 eligible,

@@ -35,7 +35,7 @@ public record Quadratic() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return PointBallots.SPLIT_WEIGHT.check(choice, options);
+        return PointBallotRules.SPLIT_WEIGHT.check(choice, options);
     }
 
     @Override

@@ -30,7 +30,7 @@ public record RankedChoice() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return RankedBallots.of(((Method.Runoff) VotingSystem.method(rules)).marks())
+        return RankedBallotRules.of(((Method.Runoff) VotingSystem.method(rules)).marks())
                 .check(choice, options);
     }
 
@@ -51,7 +51,7 @@ public record RankedChoice() implements VotingSystem {
                 new RunoffCount(
                         options, (Method.Runoff) VotingSystem.method(rules), rules.edition());
         ((PatternTally) tally).forEachWeight(count::add);
-        RunoffCount.End end = count.run();
+        RunoffCount.RunoffCountResult end = count.run();
         // Without any ballot all options are tied, and none leads.
         boolean empty = tally.total().weight().signum() == 0 && rules.edition() != Edition.FIRST;
         List<Integer> leaders = empty ? List.of() : end.leaders();

@@ -40,14 +40,14 @@ final class RunoffCount {
      *     the lead
      * @param leaders the winner, or the options that are tied
      */
-    record End(List<Rational> scores, List<Integer> leaders, Trace trace) {}
+    record RunoffCountResult(List<Rational> scores, List<Integer> leaders, Trace trace) {}
 
     /** Adds the ballots of one ranking. All are added before the first round. */
     void add(Choice ranking, BigInteger weight) {
         assignBallot(new TransferableBallot((Choice.Ranking) ranking, weight));
     }
 
-    End run() {
+    RunoffCountResult run() {
         while (true) {
             SortedMap<Integer, BigInteger> standing = standing();
             List<Integer> leaders = leaders(standing);
@@ -59,15 +59,15 @@ final class RunoffCount {
         }
     }
 
-    private End end(SortedMap<Integer, BigInteger> standing, List<Integer> leaders) {
+    private RunoffCountResult end(SortedMap<Integer, BigInteger> standing, List<Integer> leaders) {
         SortedMap<Integer, BigInteger> scores = new TreeMap<>(standing);
         List<Integer> sharing = leaders;
         if (leaders.size() > 1) {
             BigInteger most = Objects.requireNonNull(standing.get(leaders.getFirst()));
-            sharing = tieBreaker.sharing(leaders, Rational.of(most));
+            sharing = tieBreaker.allInFinalTie(leaders, Rational.of(most));
             sharing.forEach(option -> scores.put(option, most));
         }
-        return new End(scores(scores), sharing, new Trace.Rounds(null, rounds));
+        return new RunoffCountResult(scores(scores), sharing, new Trace.Rounds(null, rounds));
     }
 
     /**
@@ -98,7 +98,8 @@ final class RunoffCount {
             leaving = TieBreaker.lowest(standing);
             if (leaving.size() > 1) {
                 BigInteger least = Objects.requireNonNull(standing.get(leaving.getFirst()));
-                TieBreaker.Pick pick = tieBreaker.eliminated(leaving, Rational.of(least));
+                TieBreaker.Pick pick =
+                        tieBreaker.pickAndRecordElimination(leaving, Rational.of(least));
                 leaving = List.of(pick.option());
                 tieBreak = pick.by().code();
             }
@@ -134,8 +135,8 @@ final class RunoffCount {
     }
 
     private void assignBallot(TransferableBallot ballot) {
-        TransferableBallot.Place place = ballot.advance(piles.keySet(), rules.marks());
-        if (place == TransferableBallot.Place.WITH_OPTION) {
+        TransferableBallot.TransferOutcome place = ballot.advance(piles.keySet(), rules.marks());
+        if (place == TransferableBallot.TransferOutcome.WITH_OPTION) {
             Objects.requireNonNull(piles.get(ballot.option())).add(ballot);
         } else {
             inactive.add(place, Rational.of(ballot.weight()));
@@ -167,13 +168,13 @@ final class RunoffCount {
                 new Trace.Round(
                         each,
                         Rational.of(sum(standing)),
-                        inactive.shown(),
+                        inactive.toTrace(),
                         eliminated,
                         elected,
                         null,
                         tieBreak);
         rounds.add(round);
-        tieBreaker.remember(round);
+        tieBreaker.recordRound(round);
     }
 
     private List<Rational> scores(SortedMap<Integer, BigInteger> standing) {

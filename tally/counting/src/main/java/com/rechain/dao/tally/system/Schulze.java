@@ -37,7 +37,7 @@ public record Schulze() implements VotingSystem {
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
         Method.Paths method = (Method.Paths) VotingSystem.method(rules);
-        return RankedBallots.of(method.partial(), method.equal()).check(choice, options);
+        return RankedBallotRules.of(method.partial(), method.equal()).check(choice, options);
     }
 
     @Override
@@ -48,7 +48,9 @@ public record Schulze() implements VotingSystem {
         StrongestPaths paths =
                 StrongestPaths.of(pairs, method.strength(), i -> !dropped.containsKey(i + 1));
         List<Rational> scores =
-                IntStream.range(0, options).mapToObj(i -> Rational.of(paths.beaten(i))).toList();
+                IntStream.range(0, options)
+                        .mapToObj(i -> Rational.of(paths.countBeatenBy(i)))
+                        .toList();
         List<Integer> unbeaten =
                 tally.total().weight().signum() == 0 ? List.of() : paths.unbeaten();
         return SingleWinnerDecision.decide(

@@ -28,7 +28,7 @@ public record Score() implements VotingSystem, SecretSystem {
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
         long most = ((Method.Scoring) VotingSystem.method(rules)).most();
-        return new PointBallots(0, most, most * options).check(choice, options);
+        return new PointBallotRules(0, most, most * options).check(choice, options);
     }
 
     @Override
@@ -42,7 +42,7 @@ public record Score() implements VotingSystem, SecretSystem {
                 ((Choice.Points) choice)
                         .points()
                         .forEach((option, points) -> sums.add(option, weight, points)));
-        return sums.of(tally.total(), BigInteger.ZERO);
+        return sums.toSums(tally.total(), BigInteger.ZERO);
     }
 
     @Override

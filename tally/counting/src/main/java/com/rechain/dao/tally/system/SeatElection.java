@@ -41,10 +41,10 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
                 new Trace.Election(method.seats(), sums.blank(), tooFew));
     }
 
-    private MultiWinnerDecision.Chosen chosen(List<Integer> ranked) {
+    private MultiWinnerDecision.ChosenOptions chosen(List<Integer> ranked) {
         int seats = method.seats();
         if (ranked.size() <= seats) {
-            return MultiWinnerDecision.Chosen.of(ranked);
+            return MultiWinnerDecision.ChosenOptions.of(ranked);
         }
         BigInteger bestLoserVotes = votes(ranked.get(seats));
         List<Integer> elected =
@@ -52,8 +52,9 @@ record SeatElection(Method.Electing method, Sums sums, Rules rules, Eligibility 
         List<Integer> tiedCandidates =
                 ranked.stream().filter(one -> votes(one).equals(bestLoserVotes)).toList();
         return elected.size() == seats
-                ? MultiWinnerDecision.Chosen.of(elected)
-                : new MultiWinnerDecision.Chosen(elected, tiedCandidates, seats - elected.size());
+                ? MultiWinnerDecision.ChosenOptions.of(elected)
+                : new MultiWinnerDecision.ChosenOptions(
+                        elected, tiedCandidates, seats - elected.size());
     }
 
     private boolean hasEnough(int candidate) {

@@ -29,7 +29,7 @@ public record SingleTransferableVote() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return RankedBallots.of(seats(rules).marks()).check(choice, options);
+        return RankedBallotRules.of(seats(rules).marks()).check(choice, options);
     }
 
     @Override
@@ -44,10 +44,10 @@ public record SingleTransferableVote() implements VotingSystem {
 
     @Override
     public Decision decide(Tally tally, int options, Rules rules, Eligibility eligible) {
-        SeatsCount count =
-                new SeatsCount(options, seats(rules), rules.edition(), eligible.withdrawn());
+        StvRoundsCount count =
+                new StvRoundsCount(options, seats(rules), rules.edition(), eligible.withdrawn());
         ((PatternTally) tally).forEachWeight(count::add);
-        SeatsCount.End end = count.run();
+        StvRoundsCount.StvResult end = count.run();
         return MultiWinnerDecision.decide(
                 end.scores(), end.chosen(), tally.total(), rules, eligible, end.trace());
     }

@@ -30,7 +30,7 @@ final class SingleWinnerDecision {
     private SingleWinnerDecision() {}
 
     /** The options with the highest score, counted from 1; none if no score is above zero. */
-    static List<Integer> of(List<Rational> scores) {
+    static List<Integer> highestScoring(List<Rational> scores) {
         Rational best =
                 scores.stream().reduce(Rational.ZERO, BinaryOperator.maxBy(Rational::compareTo));
         return best.signum() == 0
@@ -44,7 +44,7 @@ final class SingleWinnerDecision {
     /** Decides by the highest score. */
     static Decision decide(
             List<Rational> scores, Count cast, Rules rules, Eligibility eligible, Trace trace) {
-        return decide(scores, of(scores), cast, rules, eligible, trace);
+        return decide(scores, highestScoring(scores), cast, rules, eligible, trace);
     }
 
     /**
@@ -85,13 +85,13 @@ final class SingleWinnerDecision {
         if (leaders.size() > 1 && leader.isEmpty()) {
             return TieResolution.isLeftAsTie(rules) ? TIED : DEFEATED;
         }
-        return leader.filter(one -> !standsForNone(one, rules, options)).isPresent()
+        return leader.filter(one -> !isDefaultOption(one, rules, options)).isPresent()
                         && bars.approved()
                 ? SUCCEEDED
                 : DEFEATED;
     }
 
-    private static boolean standsForNone(int option, Rules rules, int options) {
+    private static boolean isDefaultOption(int option, Rules rules, int options) {
         DefaultOption none = rules.provisions().defaultOption();
         return none != null && none.among(options) == option;
     }

@@ -61,7 +61,7 @@ final class StrongestPaths {
         /**
          * The strength as a number for people. For an infinite ratio it is the weight that was won.
          */
-        Rational shown() {
+        Rational displayValue() {
             return switch (measure) {
                 case WINNING_VOTES -> Rational.of(won);
                 case MARGINS -> Rational.of(won.subtract(lost));
@@ -100,7 +100,7 @@ final class StrongestPaths {
     }
 
     /** The number of options that {@code one} beats; it is counted from 0. */
-    long beaten(int one) {
+    long countBeatenBy(int one) {
         return IntStream.range(0, strongest.length)
                 .filter(other -> strongest[one][other].compareTo(strongest[other][one]) > 0)
                 .count();
@@ -122,7 +122,7 @@ final class StrongestPaths {
 
     List<List<Rational>> rows() {
         return Arrays.stream(strongest)
-                .map(row -> Arrays.stream(row).map(Victory::shown).toList())
+                .map(row -> Arrays.stream(row).map(Victory::displayValue).toList())
                 .toList();
     }
 

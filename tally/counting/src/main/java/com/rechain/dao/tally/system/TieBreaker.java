@@ -35,7 +35,7 @@ final class TieBreaker {
 
     private final Method.Level rules;
     private final Edition edition;
-    private final Map<Integer, Integer> places = new HashMap<>();
+    private final Map<Integer, Integer> rankByOption = new HashMap<>();
     private final List<DroppedByList> dropped = new ArrayList<>();
 
     TieBreaker(Method.Level rules, Edition edition) {
@@ -53,14 +53,14 @@ final class TieBreaker {
     }
 
     /** Notes the weights of a finished round. */
-    void remember(Trace.Round round) {
+    void recordRound(Trace.Round round) {
         if (rules.tieBreak() != TieBreak.EARLIER_ROUNDS) {
             return;
         }
         // The latest round in which two options differ decides between them, so it sorts first.
         Comparator<Trace.Standing> order =
                 Comparator.comparing(Trace.Standing::weight)
-                        .thenComparing(standing -> place(standing.option()));
+                        .thenComparing(standing -> rank(standing.option()));
         List<Trace.Standing> ascending = round.standing().stream().sorted(order).toList();
         Map<Integer, Integer> newPlaces = new HashMap<>();
         int place = 0;
@@ -70,7 +70,7 @@ final class TieBreaker {
             }
             newPlaces.put(ascending.get(i).option(), place);
         }
-        places.putAll(newPlaces);
+        rankByOption.putAll(newPlaces);
     }
 
     /**
@@ -97,7 +97,7 @@ final class TieBreaker {
     }
 
     /** Picks the option to eliminate among those tied at {@code weight}, and remembers the tie. */
-    Pick eliminated(List<Integer> tiedOptions, Rational weight) {
+    Pick pickAndRecordElimination(List<Integer> tiedOptions, Rational weight) {
         Pick pick = firstToLeave(tiedOptions);
         List<Integer> equals = inseparable(tiedOptions);
         if (equals.size() > 1) {
@@ -130,15 +130,15 @@ final class TieBreaker {
 
     /** The tied options that had the least weight in the latest round in which they differed. */
     private List<Integer> leastBefore(List<Integer> tiedOptions) {
-        int least = tiedOptions.stream().mapToInt(this::place).min().orElseThrow();
-        return tiedOptions.stream().filter(option -> place(option) == least).toList();
+        int least = tiedOptions.stream().mapToInt(this::rank).min().orElseThrow();
+        return tiedOptions.stream().filter(option -> rank(option) == least).toList();
     }
 
     /**
      * All options in a final tie: those tied at {@code weight}, and those that had the same weight
      * and left earlier only because of their place in the list.
      */
-    List<Integer> sharing(List<Integer> tiedOptions, Rational weight) {
+    List<Integer> allInFinalTie(List<Integer> tiedOptions, Rational weight) {
         SortedSet<Integer> sharing = new TreeSet<>(tiedOptions);
         for (DroppedByList one : dropped.reversed()) {
             if (one.weight().equals(weight) && one.equals().stream().anyMatch(sharing::contains)) {
@@ -148,7 +148,7 @@ final class TieBreaker {
         return List.copyOf(sharing);
     }
 
-    private int place(int option) {
-        return places.getOrDefault(option, 0);
+    private int rank(int option) {
+        return rankByOption.getOrDefault(option, 0);
     }
 }

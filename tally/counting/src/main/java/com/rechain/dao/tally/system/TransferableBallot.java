@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class TransferableBallot {
 
     /** Where the ballots are: with an option, or out of the count. */
-    enum Place {
+    enum TransferOutcome {
         WITH_OPTION,
         EXHAUSTED,
         OVERVOTED,
@@ -47,14 +47,14 @@ final class TransferableBallot {
     }
 
     /** Moves to the next ranked option in {@code continuing}, or returns why there is none. */
-    Place advance(Set<Integer> continuing, Method.Marks rules) {
+    TransferOutcome advance(Set<Integer> continuing, Method.Marks rules) {
         while (nextRank < ranks.size()) {
             SortedSet<Integer> rank = ranks.get(nextRank++);
             if (rank.isEmpty()) {
                 emptyRanksInARow++;
                 continue;
             }
-            Place stop = stopAt(rank, rules);
+            TransferOutcome stop = stopAt(rank, rules);
             if (stop != null) {
                 return stop;
             }
@@ -62,21 +62,21 @@ final class TransferableBallot {
             passed.addAll(rank);
             if (rank.size() == 1 && continuing.contains(rank.first())) {
                 option = rank.first();
-                return Place.WITH_OPTION;
+                return TransferOutcome.WITH_OPTION;
             }
         }
-        return Place.EXHAUSTED;
+        return TransferOutcome.EXHAUSTED;
     }
 
-    private @Nullable Place stopAt(SortedSet<Integer> rank, Method.Marks rules) {
+    private @Nullable TransferOutcome stopAt(SortedSet<Integer> rank, Method.Marks rules) {
         if (emptyRanksInARow > rules.skippedRanks()) {
-            return Place.SKIPPED;
+            return TransferOutcome.SKIPPED;
         }
         if (rules.duplicate() == Handling.EXHAUST && rank.stream().anyMatch(passed::contains)) {
-            return Place.REPEATED;
+            return TransferOutcome.REPEATED;
         }
         if (rules.overvote() == Handling.EXHAUST && rank.size() > 1) {
-            return Place.OVERVOTED;
+            return TransferOutcome.OVERVOTED;
         }
         return null;
     }

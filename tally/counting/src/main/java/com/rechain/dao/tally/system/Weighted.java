@@ -33,7 +33,7 @@ public record Weighted() implements VotingSystem {
 
     @Override
     public BallotCheck check(JsonNode choice, int options, Rules rules) {
-        return PointBallots.SPLIT_WEIGHT.check(choice, options);
+        return PointBallotRules.SPLIT_WEIGHT.check(choice, options);
     }
 
     @Override

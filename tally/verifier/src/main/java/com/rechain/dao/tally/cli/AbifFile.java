@@ -1,7 +1,7 @@
 package com.rechain.dao.tally.cli;
 
-import com.rechain.dao.tally.cli.Election.Ballot;
-import com.rechain.dao.tally.cli.Election.BallotSink;
+import com.rechain.dao.tally.cli.ElectionMetadata.Ballot;
+import com.rechain.dao.tally.cli.ElectionMetadata.BallotSink;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.text.Normalizer;
@@ -46,21 +46,21 @@ final class AbifFile {
         this.lines = lines;
     }
 
-    Election read(BallotSink sink) throws IOException, BadFileException {
+    ElectionMetadata read(BallotSink sink) throws IOException, BadFileException {
         for (String line = lines.next(); line != null; line = lines.next()) {
             Matcher ballot = BALLOT.matcher(line);
             if (ballot.matches()) {
                 sink.accept(ballot(ballot.group(1), ballot.group(2)));
             } else if (line.startsWith("{")) {
                 Matcher found = SEATS.matcher(line);
-                seats = found.find() ? WholeNumbers.small(found.group(1)) : seats;
+                seats = found.find() ? WholeNumbers.parseSmall(found.group(1)) : seats;
                 Matcher named = METHOD.matcher(line);
                 method = named.find() ? named.group(1).strip() : method;
             } else if (!line.startsWith("#")) {
                 declare(line);
             }
         }
-        return new Election(labels, seats, Set.of(), 0, notes, method);
+        return new ElectionMetadata(labels, seats, Set.of(), 0, notes, method);
     }
 
     /** Reads {@code =A:[Ana]}, or {@code [Ana]: A} of the early drafts. */

@@ -43,7 +43,7 @@ final class BallotCounter {
         }
         // Most files have plain integers, so a choice is only rewritten if it is not valid.
         if (add(choice, count).isPresent()) {
-            add(WholeNumbers.inChoice(choice), count)
+            add(WholeNumbers.normalizeChoice(choice), count)
                     .ifPresent(broken -> reject(position, count, broken));
         }
         position++;
@@ -63,7 +63,7 @@ final class BallotCounter {
     }
 
     /** The result, with a warning if ballots were rejected. */
-    CountResult counted(List<String> choices) throws BadFileException {
+    CountResult result(List<String> choices) throws BadFileException {
         Parsed<ObjectNode> decided = votes.result(choices, eligible, urn);
         if (decided instanceof Parsed.Refused<ObjectNode>(var faults)) {
             throw BadFileException.at(faults.getFirst().place(), faults.getFirst().message());

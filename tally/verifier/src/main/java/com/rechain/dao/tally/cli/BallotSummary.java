@@ -1,7 +1,7 @@
 package com.rechain.dao.tally.cli;
 
 import com.rechain.dao.tally.ballot.Count;
-import com.rechain.dao.tally.cli.Election.Ballot;
+import com.rechain.dao.tally.cli.ElectionMetadata.Ballot;
 import java.math.BigDecimal;
 
 /** Collects facts about an election file's ballots, from which default rules are chosen. */

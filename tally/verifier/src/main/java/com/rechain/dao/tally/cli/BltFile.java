@@ -1,7 +1,7 @@
 package com.rechain.dao.tally.cli;
 
-import com.rechain.dao.tally.cli.Election.Ballot;
-import com.rechain.dao.tally.cli.Election.BallotSink;
+import com.rechain.dao.tally.cli.ElectionMetadata.Ballot;
+import com.rechain.dao.tally.cli.ElectionMetadata.BallotSink;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,13 +31,13 @@ final class BltFile {
     /** Whether ballots follow each other without line breaks, beginning in the first line. */
     private boolean hasBallotsOnOneLine;
 
-    BltFile(LineReader lines, Options options) throws BadFileException {
+    BltFile(LineReader lines, TallyOptions options) throws BadFileException {
         this.lines = lines;
         tokens = new BltTokens(lines);
         afterId = options.oneOf("--after-id", "weight", "rank").orElse("");
     }
 
-    Election read(BallotSink sink) throws IOException, BadFileException {
+    ElectionMetadata read(BallotSink sink) throws IOException, BadFileException {
         candidates = number(next(), 2, 9_999, "The number of candidates");
         int seats = number(inLine(), 1, candidates - 1, "The number of seats");
         hasBallotsOnOneLine = line.contains("0");
@@ -50,7 +50,7 @@ final class BltFile {
             sink.accept(new Ballot(amount(token), ranks(), Map.of()));
             token = next();
         }
-        return new Election(names(), seats, withdrawn, 0, notes, "");
+        return new ElectionMetadata(names(), seats, withdrawn, 0, notes, "");
     }
 
     /** Reads a ballot's weight. After a ballot id, OpenSTV writes 1, and Droop the first rank. */
@@ -165,7 +165,7 @@ final class BltFile {
     }
 
     private int number(String token, int min, int max, String what) throws BadFileException {
-        int number = WholeNumbers.small(token);
+        int number = WholeNumbers.parseSmall(token);
         if (number < min || number > max) {
             throw lines.expected("%s from %d to %d".formatted(what, min, max), token);
         }

@@ -2,7 +2,7 @@ package com.rechain.dao.tally.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.tally.ballot.Count;
-import com.rechain.dao.tally.cli.Election.Ballot;
+import com.rechain.dao.tally.cli.ElectionMetadata.Ballot;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.Rules;
@@ -31,10 +31,10 @@ final class ElectionFile {
 
     private final FileFormat format;
     private final VoteFile.Source source;
-    private final Options options;
+    private final TallyOptions options;
     private final Optional<Integer> decimals;
 
-    ElectionFile(FileFormat format, VoteFile.Source source, Options options)
+    ElectionFile(FileFormat format, VoteFile.Source source, TallyOptions options)
             throws BadFileException {
         this.format = format;
         this.source = source;
@@ -48,25 +48,25 @@ final class ElectionFile {
 
     CountResult count() throws IOException, BadFileException {
         BallotSummary summary = new BallotSummary();
-        Election election = read((ballot, count, _) -> summary.add(ballot, count));
-        Rules rules = ElectionTerms.rules(format, election, summary, options);
+        ElectionMetadata election = read((ballot, count, _) -> summary.add(ballot, count));
+        Rules rules = ElectionFileRules.rules(format, election, summary, options);
         BallotCounter counter =
                 new BallotCounter(
                         rules,
-                        ElectionTerms.eligible(summary.total(), options),
+                        ElectionFileRules.eligible(summary.total(), options),
                         VoteFile.options(election.labels(), rules),
                         "line %d");
-        ElectionChoices choices = new ElectionChoices(election, rules.system());
+        ElectionChoiceConverter choices = new ElectionChoiceConverter(election, rules.system());
         read((ballot, count, lines) -> add(counter, choices.of(ballot), count, lines));
-        CountResult counted = counter.counted(election.labels());
+        CountResult counted = counter.result(election.labels());
         requireNoEffect(election.withdrawn(), rules, counted.result());
         return new CountResult(counted.result(), notes(election, rules, counted.warning()));
     }
 
-    private Election read(Pass pass) throws IOException, BadFileException {
+    private ElectionMetadata read(Pass pass) throws IOException, BadFileException {
         try (InputStream in = source.open();
                 LineReader lines = new LineReader(in, options)) {
-            Election.BallotSink sink =
+            ElectionMetadata.BallotSink sink =
                     ballot -> {
                         Count count = count(ballot.amount(), lines);
                         if (count.weight().signum() > 0) {
@@ -155,11 +155,11 @@ final class ElectionFile {
         return options.valueStream().anyMatch(one -> one.asInt() == option);
     }
 
-    private String notes(Election election, Rules rules, String warning) {
+    private String notes(ElectionMetadata election, Rules rules, String warning) {
         List<String> notes = new ArrayList<>(election.notes());
         if (options.text("--system").or(() -> options.text("--rules")).isEmpty()) {
             notes.add("Counted by %s. --system chooses another.".formatted(rules.system().code()));
-            passedOver(election.method(), rules.system().code()).ifPresent(notes::add);
+            ignoredMethodWarning(election.method(), rules.system().code()).ifPresent(notes::add);
         }
         for (int option : election.withdrawn()) {
             notes.add("'%s' has withdrawn.".formatted(election.labels().get(option - 1)));
@@ -172,7 +172,7 @@ final class ElectionFile {
     }
 
     /** A warning if the file names another way of counting than {@code system}. */
-    private static Optional<String> passedOver(String method, String system) {
+    private static Optional<String> ignoredMethodWarning(String method, String system) {
         String name = method.toLowerCase(Locale.ROOT);
         String meant =
                 switch (name) {

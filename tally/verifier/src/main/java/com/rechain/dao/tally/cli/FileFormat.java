@@ -19,7 +19,7 @@ enum FileFormat {
     private static final int FIRST_CHARACTERS = 1 << 18;
 
     /** Detects the format from the options, then the content, then the name (a pipe has none). */
-    static FileFormat of(VoteFile.Source source, Options options)
+    static FileFormat of(VoteFile.Source source, TallyOptions options)
             throws IOException, BadFileException {
         Optional<String> asked = options.oneOf("--format", "blt", "abif", "preflib");
         if (asked.isPresent()) {

@@ -29,12 +29,13 @@ final class LineReader implements Closeable {
     private final BufferedReader reader;
     private long number;
 
-    LineReader(InputStream in, Options options) throws IOException, BadFileException {
+    LineReader(InputStream in, TallyOptions options) throws IOException, BadFileException {
         reader = new BufferedReader(decode(in, options));
     }
 
     /** The text of a file in UTF-8, in UTF-16, or in the encoding that the options name. */
-    static Reader decode(InputStream file, Options options) throws IOException, BadFileException {
+    static Reader decode(InputStream file, TallyOptions options)
+            throws IOException, BadFileException {
         InputStream in = new BufferedInputStream(file);
         in.mark(2);
         int first = in.read();
@@ -53,7 +54,7 @@ final class LineReader implements Closeable {
                         .replaceWith(String.valueOf(UNDECODABLE)));
     }
 
-    private static Optional<Charset> named(Options options) throws BadFileException {
+    private static Optional<Charset> named(TallyOptions options) throws BadFileException {
         try {
             return options.text("--encoding").map(Charset::forName);
         } catch (IllegalArgumentException _) {

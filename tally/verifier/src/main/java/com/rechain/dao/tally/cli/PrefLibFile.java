@@ -1,7 +1,7 @@
 package com.rechain.dao.tally.cli;
 
-import com.rechain.dao.tally.cli.Election.Ballot;
-import com.rechain.dao.tally.cli.Election.BallotSink;
+import com.rechain.dao.tally.cli.ElectionMetadata.Ballot;
+import com.rechain.dao.tally.cli.ElectionMetadata.BallotSink;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -40,13 +40,13 @@ final class PrefLibFile {
         this.lines = lines;
     }
 
-    Election read(BallotSink sink) throws IOException, BadFileException {
+    ElectionMetadata read(BallotSink sink) throws IOException, BadFileException {
         String line = lines.next();
         while (line != null && line.startsWith("#")) {
             header(line);
             line = lines.next();
         }
-        char separator = line != null && WholeNumbers.small(line) >= 0 ? ',' : ':';
+        char separator = line != null && WholeNumbers.parseSmall(line) >= 0 ? ',' : ':';
         if (line != null && separator == ',') {
             olderHeader(line);
             line = lines.next();
@@ -157,7 +157,7 @@ final class PrefLibFile {
     private List<Integer> rank(String members) throws BadFileException {
         List<Integer> rank = new ArrayList<>();
         for (String member : members.isBlank() ? new String[0] : members.split(",", -1)) {
-            Integer option = options.get(WholeNumbers.small(member.strip()));
+            Integer option = options.get(WholeNumbers.parseSmall(member.strip()));
             if (option == null) {
                 throw lines.expected("An alternative of the header", member.strip());
             }
@@ -166,7 +166,7 @@ final class PrefLibFile {
         return rank;
     }
 
-    private Election election() throws BadFileException {
+    private ElectionMetadata election() throws BadFileException {
         if (WholeNumbers.of(statedVoters).filter(stated -> !stated.equals(voters)).isPresent()) {
             throw lines.fault(
                     "The header states %s voters, but the lines have %s. The file may be incomplete."
@@ -176,11 +176,12 @@ final class PrefLibFile {
                 names.firstKey() == 1 && names.lastKey() == names.size()
                         ? List.of()
                         : List.of("The result numbers the alternatives from 1, unlike the file.");
-        return new Election(List.copyOf(names.values()), 1, Set.of(), categories, notes, "");
+        return new ElectionMetadata(
+                List.copyOf(names.values()), 1, Set.of(), categories, notes, "");
     }
 
     private int number(String text) throws BadFileException {
-        int number = WholeNumbers.small(text);
+        int number = WholeNumbers.parseSmall(text);
         if (number < 0) {
             throw lines.expected("A whole number below a million", text);
         }

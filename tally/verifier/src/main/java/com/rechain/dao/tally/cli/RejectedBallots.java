@@ -16,7 +16,7 @@ import java.util.Map;
 final class RejectedBallots {
     private static final int SHOWN = 10;
 
-    private final Map<String, SameRule> byRule = new LinkedHashMap<>();
+    private final Map<String, RuleViolations> byRule = new LinkedHashMap<>();
 
     private final String placeFormat;
 
@@ -25,19 +25,20 @@ final class RejectedBallots {
     }
 
     /** All ballots that break one rule. */
-    private static final class SameRule {
+    private static final class RuleViolations {
         final Fault example;
         final List<Long> places = new ArrayList<>();
         Count count = Count.ZERO;
 
-        SameRule(Fault example) {
+        RuleViolations(Fault example) {
             this.example = example;
         }
     }
 
     /** Adds the ballots at a position of the file. */
     void add(long position, Count count, Fault broken) {
-        SameRule same = byRule.computeIfAbsent(broken.rule(), _ -> new SameRule(broken));
+        RuleViolations same =
+                byRule.computeIfAbsent(broken.rule(), _ -> new RuleViolations(broken));
         same.count = same.count.plus(count);
         if (same.places.size() < SHOWN) {
             same.places.add(position);
@@ -45,8 +46,8 @@ final class RejectedBallots {
     }
 
     void write(ArrayNode target) {
-        for (Map.Entry<String, SameRule> rule : byRule.entrySet()) {
-            SameRule same = rule.getValue();
+        for (Map.Entry<String, RuleViolations> rule : byRule.entrySet()) {
+            RuleViolations same = rule.getValue();
             ObjectNode one =
                     target.addObject()
                             .put("rule", rule.getKey())
@@ -66,7 +67,7 @@ final class RejectedBallots {
         }
         Count all =
                 byRule.values().stream().map(same -> same.count).reduce(Count.ZERO, Count::plus);
-        SameRule first = byRule.values().iterator().next();
+        RuleViolations first = byRule.values().iterator().next();
         return "Rejected %d of %d ballots, with a weight of %s. The first is %s: %s"
                 .formatted(
                         all.ballots(),

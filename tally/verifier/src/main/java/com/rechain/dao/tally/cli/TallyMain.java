@@ -23,14 +23,14 @@ public final class TallyMain {
     /** Runs the command as {@link #main} does, and returns its exit status. */
     public static int run(String[] arguments, PrintStream out, PrintStream err) {
         try {
-            return run(Options.parse(arguments), out, err);
+            return run(TallyOptions.parse(arguments), out, err);
         } catch (BadFileException e) {
             err.println(e.getMessage());
             return BAD_INPUT;
         }
     }
 
-    private static int run(Options options, PrintStream out, PrintStream err)
+    private static int run(TallyOptions options, PrintStream out, PrintStream err)
             throws BadFileException {
         try (RepeatableFile file = RepeatableFile.of(Path.of(options.file()))) {
             CountResult counted = count(file::open, options);
@@ -50,7 +50,7 @@ public final class TallyMain {
         return BAD_INPUT;
     }
 
-    private static CountResult count(VoteFile.Source source, Options options)
+    private static CountResult count(VoteFile.Source source, TallyOptions options)
             throws BadFileException, IOException {
         FileFormat format = FileFormat.of(source, options);
         if (format != FileFormat.VOTE_FILE) {

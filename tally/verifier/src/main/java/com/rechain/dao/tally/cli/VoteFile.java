@@ -64,10 +64,10 @@ final class VoteFile {
             String field = json.currentName();
             json.nextToken();
             switch (field) {
-                case "choices" -> choices = TermsReader.choices(StrictJson.tree(json));
-                case "rules" -> rules = TermsReader.rules(StrictJson.tree(json));
-                case "eligible" -> eligible = TermsReader.eligible(StrictJson.tree(json));
-                case "urn" -> urn = TermsReader.urn(StrictJson.tree(json));
+                case "choices" -> choices = VoteFileFields.choices(StrictJson.tree(json));
+                case "rules" -> rules = VoteFileFields.rules(StrictJson.tree(json));
+                case "eligible" -> eligible = VoteFileFields.eligible(StrictJson.tree(json));
+                case "urn" -> urn = VoteFileFields.urn(StrictJson.tree(json));
                 case "ballots" -> ballots(json);
                 default ->
                         throw BadFileException.at(
@@ -113,7 +113,7 @@ final class VoteFile {
         if (urn != null) {
             counter.addUrn(urn);
         }
-        return counter.counted(choices);
+        return counter.result(choices);
     }
 
     static int options(List<String> choices, Rules rules) throws BadFileException {

@@ -31,7 +31,7 @@ final class WholeNumbers {
     }
 
     /** Parses a number below a million, such as an option number; -1 for any other text. */
-    static int small(String text) {
+    static int parseSmall(String text) {
         if (!text.isEmpty()
                 && text.length() <= 6
                 && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
@@ -56,17 +56,17 @@ final class WholeNumbers {
     }
 
     /** Rewrites the numbers in a choice as JSON integers. */
-    static JsonNode inChoice(JsonNode choice) {
+    static JsonNode normalizeChoice(JsonNode choice) {
         if (choice.isArray()) {
             ArrayNode list = JSON.arrayNode();
-            choice.forEach(one -> list.add(inChoice(one)));
+            choice.forEach(one -> list.add(normalizeChoice(one)));
             return list;
         }
         if (choice.isObject()) {
             ObjectNode points = JSON.objectNode();
             for (Map.Entry<String, JsonNode> one : choice.properties()) {
                 String option = of(one.getKey()).map(BigInteger::toString).orElse(one.getKey());
-                points.set(option, inChoice(one.getValue()));
+                points.set(option, normalizeChoice(one.getValue()));
             }
             return points.size() == choice.size() ? points : choice;
         }
@@ -77,16 +77,16 @@ final class WholeNumbers {
     }
 
     /** Rewrites rules or an electorate: option numbers as integers, other numbers as strings. */
-    static JsonNode inTerms(JsonNode terms) {
+    static JsonNode normalizeSettings(JsonNode terms) {
         if (terms.isArray()) {
             ArrayNode list = JSON.arrayNode();
-            terms.forEach(one -> list.add(inTerms(one)));
+            terms.forEach(one -> list.add(normalizeSettings(one)));
             return list;
         }
         if (terms.isObject()) {
             ObjectNode fields = JSON.objectNode();
             for (Map.Entry<String, JsonNode> one : terms.properties()) {
-                fields.set(one.getKey(), inField(one.getKey(), one.getValue()));
+                fields.set(one.getKey(), normalizeField(one.getKey(), one.getValue()));
             }
             return fields;
         }
@@ -95,12 +95,12 @@ final class WholeNumbers {
                 .orElseGet(() -> terms.isNumber() ? JSON.textNode(terms.asText()) : terms);
     }
 
-    private static JsonNode inField(String name, JsonNode value) {
+    private static JsonNode normalizeField(String name, JsonNode value) {
         return switch (name) {
-            case "option", "leaveFirst", "withdrawn" -> inChoice(value);
+            case "option", "leaveFirst", "withdrawn" -> normalizeChoice(value);
             // A seed is hashed as it is written.
-            case "seed", "tieSeed" -> value.isIntegralNumber() ? inTerms(value) : value;
-            default -> inTerms(value);
+            case "seed", "tieSeed" -> value.isIntegralNumber() ? normalizeSettings(value) : value;
+            default -> normalizeSettings(value);
         };
     }
 }

@@ -5,8 +5,8 @@
  *
  * <p>{@link com.rechain.dao.tally.cli.ElectionFile} does the same for the formats of other
  * programs, which have no rules. {@code BltFile}, {@code AbifFile} and {@code PrefLibFile} read
- * them, {@code ElectionTerms} makes rules from the options, and {@code ElectionChoices} fits each
- * ballot to the voting system.
+ * them, {@code ElectionFileRules} makes rules from the options, and {@code ElectionChoiceConverter}
+ * fits each ballot to the voting system.
  */
 @NullMarked
 package com.rechain.dao.tally.cli;

@@ -38,7 +38,7 @@ final class Arguments {
         }
     }
 
-    List<String> plain() {
+    List<String> positional() {
         return all("");
     }
 

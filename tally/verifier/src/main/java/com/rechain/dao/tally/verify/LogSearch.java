@@ -42,11 +42,11 @@ final class LogSearch {
      */
     void run(
             Map<UUID, VoteEntries> shown,
-            CheckpointCheck head,
+            CheckpointCheck checkpointCheck,
             Optional<Checkpoint> own,
             boolean reliesOnFormat1)
             throws CannotVerifyException, InterruptedException {
-        Checkpoint archived = head.checkpoint();
+        Checkpoint archived = checkpointCheck.checkpoint();
         SignedNote note =
                 SignedNote.parse(new String(platform.readLog("checkpoint"), UTF_8))
                         .filter(read -> Checkpoint.in(read).isPresent())
@@ -54,7 +54,7 @@ final class LogSearch {
                                 new CannotVerifyException(
                                         "The platform's /log/checkpoint is no checkpoint."));
         Checkpoint live = Checkpoint.in(note).orElseThrow();
-        checkKeys(note, head.keys());
+        checkKeys(note, checkpointCheck.keys());
         if (!live.origin().equals(archived.origin())) {
             findings.note(
                     "The log is now %s, as after a restore from a backup. If it has lost entries, download the archive again and compare the results.",

@@ -123,18 +123,18 @@ final class PlatformClient {
     }
 
     /** Reads JSON through the auditor's link; an empty object if the URL is no such link. */
-    JsonNode readAudit(String below) throws CannotVerifyException, InterruptedException {
+    JsonNode readAudit(String subPath) throws CannotVerifyException, InterruptedException {
         if (auditLink == null) {
             return JsonNodeFactory.instance.objectNode();
         }
-        try (InputStream body = open(AUDIT + below, null, null)) {
+        try (InputStream body = open(AUDIT + subPath, null, null)) {
             if (StrictJson.parse(body.readNBytes(MAX_AUDIT_BYTES))
                     instanceof Parsed.Accepted<JsonNode>(JsonNode json)) {
                 return json;
             }
             throw new IOException("the answer is no JSON");
         } catch (IOException e) {
-            throw failed(AUDIT + below, e);
+            throw failed(AUDIT + subPath, e);
         }
     }
 
@@ -147,11 +147,13 @@ final class PlatformClient {
         }
     }
 
-    /** Calls a path below a proposal: GET, or PUT if {@code sent} is not null. Safe to retry. */
-    JsonNode call(UUID proposalId, String below, String token, @Nullable JsonNode sent)
+    /**
+     * Calls a path below a proposal: GET, or PUT if {@code requestBody} is not null. Safe to retry.
+     */
+    JsonNode call(UUID proposalId, String subPath, String token, @Nullable JsonNode requestBody)
             throws CannotVerifyException, InterruptedException {
-        String path = "/api/v1/proposals/" + proposalId + below;
-        try (InputStream body = open(path, token, sent)) {
+        String path = "/api/v1/proposals/" + proposalId + subPath;
+        try (InputStream body = open(path, token, requestBody)) {
             return StrictJson.parse(body.readNBytes(MAX_JSON_BYTES))
                             instanceof Parsed.Accepted<JsonNode>(JsonNode json)
                     ? json
@@ -161,12 +163,12 @@ final class PlatformClient {
         }
     }
 
-    private InputStream open(String path, @Nullable String token, @Nullable JsonNode sent)
+    private InputStream open(String path, @Nullable String token, @Nullable JsonNode requestBody)
             throws IOException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             HttpURLConnection request = request(path, token);
-            if (sent != null) {
-                put(request, sent);
+            if (requestBody != null) {
+                put(request, requestBody);
             }
             int status = request.getResponseCode();
             if (status / 100 == 2) {
@@ -214,12 +216,12 @@ final class PlatformClient {
         return request;
     }
 
-    private static void put(HttpURLConnection request, JsonNode sent) throws IOException {
+    private static void put(HttpURLConnection request, JsonNode requestBody) throws IOException {
         request.setRequestMethod("PUT");
         request.setRequestProperty("Content-Type", "application/json");
         request.setDoOutput(true);
         try (OutputStream body = request.getOutputStream()) {
-            body.write(sent.toString().getBytes(UTF_8));
+            body.write(requestBody.toString().getBytes(UTF_8));
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Reads the file that a trustee of secret votes has saved: the secret code, and what the device
  * knew at that time. {@code docs/formats/secret-ballots.md} describes both.
  *
- * @param facts in the format of {@link TrusteeMemory}
+ * @param facts in the format of {@link TrusteeStateFile}
  */
 record RecoverySheet(TrusteeSeed seed, List<String> facts) {
     private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";

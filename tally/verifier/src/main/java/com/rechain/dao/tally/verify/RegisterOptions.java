@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The options that compare the voters with the user's member list, or export them.
  *
  * @param source the archive's path or URL
- * @param wanted the check to run; null if none of these options is given
+ * @param registerCheck the check to run; null if none of these options is given
  */
-record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
+record RegisterOptions(String source, @Nullable RegisterCheck registerCheck) {
     private static final int MAX_PAGES = 1_000;
 
     static RegisterOptions of(String source, Arguments given) throws CannotVerifyException {
@@ -50,7 +50,7 @@ record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
     /** Call this after all other checks. Skips an archive that has discrepancies. */
     void check(Archive archive, Findings findings)
             throws CannotVerifyException, InterruptedException {
-        if (wanted == null) {
+        if (registerCheck == null) {
             return;
         }
         if (findings.discrepancies() > 0) {
@@ -59,7 +59,7 @@ record RegisterOptions(String source, @Nullable RegisterCheck wanted) {
             return;
         }
         try {
-            wanted.run(archive, this::names, findings);
+            registerCheck.run(archive, this::names, findings);
         } catch (RegisterException e) {
             throw new CannotVerifyException(String.valueOf(e.getMessage()));
         }

@@ -98,17 +98,17 @@ public final class SecretMain {
             return 2;
         }
         try {
-            List<String> words = given.plain();
+            List<String> words = given.positional();
             VerifyOptions options = VerifyOptions.of(words.get(1), given);
             out.println(
                     words.getFirst().equals("vote")
-                            ? new VoteCommand(
+                            ? new SecretVoteCommand(
                                             options,
                                             given.one("--group"),
                                             token,
                                             new Findings(err, err))
                                     .run(words.get(2))
-                            : new OpenCommand(options, token, device, new Findings(out, err))
+                            : new TrusteeOpenCommand(options, token, device, new Findings(out, err))
                                     .run(RecoverySheet.read(words.get(2)), given.one("--ballots")));
             return 0;
         } catch (CannotVerifyException
@@ -127,7 +127,7 @@ public final class SecretMain {
                         ? Set.of("--key", "--group")
                         : Set.of("--key", "--witness", "--checkpoint", "--ballots", "--rpc");
         Arguments given = new Arguments(arguments, options, Set.of(), USAGE);
-        if (given.plain().size() != 3 || !Set.of("vote", "open").contains(arguments[0])) {
+        if (given.positional().size() != 3 || !Set.of("vote", "open").contains(arguments[0])) {
             throw new CannotVerifyException(USAGE);
         }
         return given;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The log's public keys from {@code --key}, given in full or as fingerprints. */
-record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
+record TrustedKeys(List<NoteKey> fullKeys, List<Fingerprint> fingerprints) {
     static TrustedKeys parse(List<String> typed) throws CannotVerifyException {
         List<NoteKey> whole = new ArrayList<>();
         List<Fingerprint> fingerprints = new ArrayList<>();
@@ -29,13 +29,13 @@ record TrustedKeys(List<NoteKey> whole, List<Fingerprint> fingerprints) {
     }
 
     boolean isEmpty() {
-        return whole.isEmpty() && fingerprints.isEmpty();
+        return fullKeys.isEmpty() && fingerprints.isEmpty();
     }
 
     /** The whole keys, and those of {@code offered} that have one of the fingerprints. */
     List<NoteKey> among(List<NoteKey> offered) {
         return Stream.concat(
-                        whole.stream(),
+                        fullKeys.stream(),
                         offered.stream().filter(key -> fingerprints.contains(key.fingerprint())))
                 .toList();
     }

@@ -52,13 +52,13 @@ final class Verification {
      * @param needsNode whether it is a vote of token holders whose chain was not checked
      * @param sealed present for a secret vote that waits for its trustees
      */
-    record Checked(
+    record ArchiveFacts(
             boolean isLogged,
             boolean hasResult,
             boolean isAnchored,
             boolean isSearched,
             boolean needsNode,
-            Optional<Sealed> sealed,
+            Optional<EncryptedTotals> sealed,
             Statements statements) {}
 
     /**
@@ -67,7 +67,7 @@ final class Verification {
      * @param mayBeOpened false if the rules decide the vote without decrypting it
      * @param logKey the key that has signed the log
      */
-    record Sealed(
+    record EncryptedTotals(
             ShownVote vote,
             PublicData data,
             Optional<SpaceTrustees> group,
@@ -75,7 +75,7 @@ final class Verification {
             Fingerprint logKey,
             boolean reliesOnFormat1) {}
 
-    private record Counted(
+    private record RecountedVote(
             RecordCheck records,
             @Nullable SecretCheck secret,
             boolean staysSealed,
@@ -83,32 +83,35 @@ final class Verification {
             Optional<TokenVote> ofToken) {}
 
     /**
-     * @param asked the proposal or meeting that the archive was downloaded for; null for a file
+     * @param requestedId the proposal or meeting that the archive was downloaded for; null for a
+     *     file
      * @param platform the server whose whole log is searched; null to skip the search
      */
-    Checked run(Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
+    ArchiveFacts run(Archive archive, @Nullable UUID requestedId, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {
         findings.require(
-                asked == null
+                requestedId == null
                         || PlatformClient.isOfMeeting(options.source()) == archive.isOfMeeting(),
                 "The platform has sent the archive of a %s instead.",
                 archive.isOfMeeting() ? "meeting" : "single vote");
         if (archive.isOfMeeting()) {
-            return runMeeting(archive, asked, platform);
+            return runMeeting(archive, requestedId, platform);
         }
         ShownVote vote = ShownVote.read(archive);
         findings.note("%s (%s)", vote.title(), vote.id());
         findings.require(
-                asked == null || asked.equals(vote.id()),
+                requestedId == null || requestedId.equals(vote.id()),
                 "The platform has sent the archive of another vote.");
         findings.progress("Checking the checkpoint");
-        CheckpointCheck head = new CheckpointCheck(archive, findings);
-        Anchors anchors = new Anchors(options, head, findings);
+        CheckpointCheck checkpointCheck = new CheckpointCheck(archive, findings);
+        TrustAnchors anchors = new TrustAnchors(options, checkpointCheck, findings);
         anchors.checkSignatures();
-        Optional<Checkpoint> own = anchors.checkOwnCheckpoint(asked != null, platform != null);
+        Optional<Checkpoint> own =
+                anchors.checkOwnCheckpoint(requestedId != null, platform != null);
         findings.progress("Checking the entries and records of the vote");
-        VoteEntries entries = VoteEntries.check(archive, vote.id(), head.checkpoint(), findings);
-        Counted counted = count(archive, vote, head, entries, options.receipts());
+        VoteEntries entries =
+                VoteEntries.check(archive, vote.id(), checkpointCheck.checkpoint(), findings);
+        RecountedVote counted = count(archive, vote, checkpointCheck, entries, options.receipts());
         RecordCheck records = counted.records();
         if (counted.ofMeeting().isPresent()) {
             statements
@@ -122,23 +125,27 @@ final class Verification {
         if (platform != null) {
             findings.progress("Searching the public log");
             new LogSearch(platform, findings)
-                    .run(Map.of(vote.id(), entries), head, own, records.reliesOnFormat1());
+                    .run(
+                            Map.of(vote.id(), entries),
+                            checkpointCheck,
+                            own,
+                            records.reliesOnFormat1());
         }
         options.chain().check(counted.ofToken(), findings);
         options.register().check(archive, findings);
 
-        return new Checked(
+        return new ArchiveFacts(
                 records.isLogged(),
                 vote.hasResult(),
                 anchors.isAnchored(entries) || platform != null,
                 platform != null,
                 vote.rules().token() != null && options.chain().nodes().isEmpty(),
-                encryptedTotals(vote, counted, head),
+                encryptedTotals(vote, counted, checkpointCheck),
                 statements);
     }
 
-    private static Optional<Sealed> encryptedTotals(
-            ShownVote vote, Counted counted, CheckpointCheck head) {
+    private static Optional<EncryptedTotals> encryptedTotals(
+            ShownVote vote, RecountedVote counted, CheckpointCheck checkpointCheck) {
         SecretCheck secret = counted.secret();
         if (secret == null || vote.hasResult() || secret.data().isEmpty()) {
             return Optional.empty();
@@ -146,22 +153,26 @@ final class Verification {
         PublicData data = secret.data().orElseThrow();
         boolean mayBeOpened = !counted.staysSealed();
         boolean isFormat1 = counted.records().reliesOnFormat1();
-        return head.signer()
-                .map(key -> new Sealed(vote, data, secret.group(), mayBeOpened, key, isFormat1));
+        return checkpointCheck
+                .signer()
+                .map(key ->
+                        new EncryptedTotals(
+                                vote, data, secret.group(), mayBeOpened, key, isFormat1));
     }
 
-    private Checked runMeeting(
-            Archive archive, @Nullable UUID asked, @Nullable PlatformClient platform)
+    private ArchiveFacts runMeeting(
+            Archive archive, @Nullable UUID requestedId, @Nullable PlatformClient platform)
             throws CannotVerifyException, InterruptedException {
         statements = new Statements(true);
         UUID meetingId = MeetingCheck.idOf(archive);
         findings.require(
-                asked == null || asked.equals(meetingId),
+                requestedId == null || requestedId.equals(meetingId),
                 "The platform has sent the archive of another meeting.");
-        CheckpointCheck head = new CheckpointCheck(archive, findings);
-        Anchors anchors = new Anchors(options, head, findings);
+        CheckpointCheck checkpointCheck = new CheckpointCheck(archive, findings);
+        TrustAnchors anchors = new TrustAnchors(options, checkpointCheck, findings);
         anchors.checkSignatures();
-        Optional<Checkpoint> own = anchors.checkOwnCheckpoint(asked != null, platform != null);
+        Optional<Checkpoint> own =
+                anchors.checkOwnCheckpoint(requestedId != null, platform != null);
         Map<UUID, List<OwnReceipt>> unchecked =
                 new HashMap<>(
                         options.receipts().stream()
@@ -170,11 +181,16 @@ final class Verification {
                 (nested, vote, entries) -> {
                     List<OwnReceipt> receipts =
                             Objects.requireNonNullElse(unchecked.remove(vote.id()), List.of());
-                    return count(nested, vote, head, entries, receipts).ofMeeting();
+                    return count(nested, vote, checkpointCheck, entries, receipts).ofMeeting();
                 };
         MeetingCheck meeting =
                 new MeetingCheck(
-                        archive, meetingId, head.checkpoint(), votes, statements, findings);
+                        archive,
+                        meetingId,
+                        checkpointCheck.checkpoint(),
+                        votes,
+                        statements,
+                        findings);
         Map<UUID, VoteEntries> entries = Fields.ofRecords(meeting::run);
         for (UUID voteId : unchecked.keySet()) {
             if (findings.require(
@@ -186,14 +202,14 @@ final class Verification {
         }
         if (platform != null) {
             findings.progress("Searching the public log");
-            new LogSearch(platform, findings).run(entries, head, own, false);
+            new LogSearch(platform, findings).run(entries, checkpointCheck, own, false);
         }
         options.chain().check(Optional.empty(), findings);
         options.register().check(archive, findings);
         VoteEntries last =
                 Collections.max(
                         entries.values(), Comparator.comparingLong(VoteEntries::lastPosition));
-        return new Checked(
+        return new ArchiveFacts(
                 true,
                 true,
                 anchors.isAnchored(last) || platform != null,
@@ -203,10 +219,10 @@ final class Verification {
                 statements);
     }
 
-    private Counted count(
+    private RecountedVote count(
             Archive archive,
             ShownVote vote,
-            CheckpointCheck head,
+            CheckpointCheck checkpointCheck,
             VoteEntries entries,
             List<OwnReceipt> receipts) {
         findings.note(
@@ -227,8 +243,8 @@ final class Verification {
                 Fields.ofRecords(() ->
                         MeetingVote.check(vote, records, electorate, ballots.voters(), findings));
         ballots.recount(ofMeeting.map(found -> found.attendance().present()));
-        receipts.forEach(
-                receipt -> receipt.check(vote, head.keys(), records, entries, ballots, findings));
+        receipts.forEach(receipt ->
+                receipt.check(vote, checkpointCheck.keys(), records, entries, ballots, findings));
         findings.require(
                 ofMeeting.isEmpty() || vote.rules().token() == null,
                 "A vote of token holders cannot be part of a meeting.");
@@ -241,6 +257,6 @@ final class Verification {
                 statement.addPlatform(statement.cast(), statement.ballots());
             }
         }
-        return new Counted(records, secret, ballots.staysSealed(), ofMeeting, ofToken);
+        return new RecountedVote(records, secret, ballots.staysSealed(), ofMeeting, ofToken);
     }
 }

@@ -53,7 +53,8 @@ public final class VerifyMain {
         Findings findings = new Findings(out, err);
         try {
             VerifyOptions options = VerifyOptions.parse(arguments);
-            Verification.Checked checked = verify(options, PlatformClient.ARCHIVE, token, findings);
+            Verification.ArchiveFacts checked =
+                    verify(options, PlatformClient.ARCHIVE, token, findings);
             if (checked.hasResult() && findings.discrepancies() == 0) {
                 return passed(checked, findings, options.strict(), out);
             }
@@ -77,18 +78,18 @@ public final class VerifyMain {
     /**
      * @param export the kind of archive to download if the source is a URL
      */
-    static Verification.Checked verify(
+    static Verification.ArchiveFacts verify(
             VerifyOptions options, String export, @Nullable String token, Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
         String source = options.source();
-        String log = options.log();
+        String log = options.logUrl();
         PlatformClient searched = log == null ? null : PlatformClient.of(log);
         if (!PlatformClient.isUrl(source)) {
             return verify(Path.of(source), options, null, searched, findings);
         }
         PlatformClient platform = PlatformClient.of(source);
         long since =
-                Optional.ofNullable(options.earlier())
+                Optional.ofNullable(options.ownCheckpoint())
                         .flatMap(Checkpoint::in)
                         .map(Checkpoint::size)
                         .orElse(0L);
@@ -102,7 +103,7 @@ public final class VerifyMain {
         }
     }
 
-    private static Verification.Checked verify(
+    private static Verification.ArchiveFacts verify(
             Path file,
             VerifyOptions options,
             @Nullable UUID asked,
@@ -131,14 +132,14 @@ public final class VerifyMain {
     }
 
     /** Checks a {@code .bel} file: the public data of a Belenios election, without a log. */
-    private static Verification.Checked verifyPublicData(Path file, Findings findings) {
+    private static Verification.ArchiveFacts verifyPublicData(Path file, Findings findings) {
         Optional<PublicData> data = SecretCheck.read(() -> Files.newInputStream(file), findings);
         Optional<List<BigInteger>> totals = data.map(PublicData::totals);
         totals.ifPresent(found ->
                 findings.note(
                         "%,d ballots have the totals %s",
                         data.orElseThrow().counted().size(), found));
-        return new Verification.Checked(
+        return new Verification.ArchiveFacts(
                 false,
                 data.isEmpty() || totals.isPresent(),
                 false,
@@ -157,7 +158,7 @@ public final class VerifyMain {
     }
 
     private static int passed(
-            Verification.Checked checked, Findings findings, boolean strict, PrintStream out) {
+            Verification.ArchiveFacts checked, Findings findings, boolean strict, PrintStream out) {
         List<String> limits = findings.limits();
         String unproved =
                 limits.isEmpty()

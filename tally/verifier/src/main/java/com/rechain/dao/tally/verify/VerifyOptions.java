@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * The command line of the verifier.
  *
  * @param source the path of an archive, or the URL of a proposal or a meeting
- * @param earlier the user's own checkpoint, from {@code --checkpoint}
- * @param log the URL of the platform whose whole log is searched
+ * @param ownCheckpoint the user's own checkpoint, from {@code --checkpoint}
+ * @param logUrl the URL of the platform whose whole log is searched
  */
 record VerifyOptions(
         String source,
         List<OwnReceipt> receipts,
-        @Nullable SignedNote earlier,
+        @Nullable SignedNote ownCheckpoint,
         TrustedKeys keys,
         List<NoteKey> witnesses,
-        @Nullable String log,
+        @Nullable String logUrl,
         ChainOptions chain,
         RegisterOptions register,
         boolean strict) {
@@ -71,11 +71,11 @@ record VerifyOptions(
 
     static VerifyOptions parse(String[] arguments) throws CannotVerifyException {
         Arguments given = new Arguments(arguments, NAMES, Set.of("--strict", "--scan"), USAGE);
-        if (given.plain().size() != 1) {
+        if (given.positional().size() != 1) {
             throw new CannotVerifyException(
                     "Name one archive, or the address of one proposal.\n" + USAGE);
         }
-        return of(given.plain().getFirst(), given);
+        return of(given.positional().getFirst(), given);
     }
 
     static VerifyOptions of(String source, Arguments given) throws CannotVerifyException {

@@ -62,7 +62,7 @@ class ElectionCasesTest {
                                 .map(result::at)
                                 .filter(part -> !part.isMissingNode())
                                 .map(part -> part.isArray() ? part.toString() : part.asText()),
-                        EmptySeats.of(TermsReader.rules(vote.path("rules")), result).stream()
+                        EmptySeats.of(VoteFileFields.rules(vote.path("rules")), result).stream()
                                 .map(empty -> empty.seats() + " " + empty.reason()))
                 .collect(Collectors.joining(" "));
     }

@@ -9,7 +9,7 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.reading.WaitingFor;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -74,18 +74,18 @@ public class InternalReadingResource {
         UUID after = Objects.requireNonNullElse(request.after(), Ids.BEFORE_ALL);
         return switch (votes.entries(
                 rule(request.token()), request.at(), until, after, request.limit())) {
-            case EntriesOutcome.Listed page -> Response.ok(page).build();
-            case EntriesOutcome.Waiting(WaitingFor waitingFor) ->
+            case HolderPageOutcome.Listed page -> Response.ok(page).build();
+            case HolderPageOutcome.Waiting(WaitingFor waitingFor) ->
                     ProblemResponses.of(
                             PlatformProblem.UNAVAILABLE
                                     .with("The holders are not read yet.")
                                     .and("waitingFor", waitingFor)
                                     .retryAfter(Duration.ofSeconds(1)));
-            case EntriesOutcome.Mismatched() ->
+            case HolderPageOutcome.Mismatched() ->
                     ProblemResponses.of(
                             PlatformProblem.STATE_CONFLICT.with(
                                     "The balances do not add up to the supply."));
-            case EntriesOutcome.TooMany() ->
+            case HolderPageOutcome.TooMany() ->
                     ProblemResponses.of(
                             UserProblem.TOO_MANY_HOLDERS.with(
                                     "Raise the minimum in the settings of the space."));
@@ -99,7 +99,7 @@ public class InternalReadingResource {
         return votes.balance(
                         rule(request.token()),
                         request.at(),
-                        Addresses.require("address", request.address()))
+                        ChainAddresses.require("address", request.address()))
                 .map(balance -> Response.ok(Map.of("balance", balance.toString())).build())
                 .orElseGet(() ->
                         ProblemResponses.of(

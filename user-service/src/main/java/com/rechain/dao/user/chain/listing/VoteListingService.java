@@ -10,8 +10,8 @@ import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.BlockView;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.reader.ReadingScheduler;
+import com.rechain.dao.user.chain.reading.BalanceReading;
 import com.rechain.dao.user.chain.reading.HoldingRows;
-import com.rechain.dao.user.chain.reading.Reading;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
 import com.rechain.dao.user.chain.token.Token;
@@ -39,14 +39,14 @@ class VoteListingService {
     private static final Duration KEPT_AFTER_VOTE = Duration.ofDays(30);
 
     private final Chains chains;
-    private final Listings listings;
+    private final TokenHolderListings listings;
     private final ReadingScheduler scheduler;
     private final Primary primary;
     private final Clock clock;
 
     VoteListingService(
             Chains chains,
-            Listings listings,
+            TokenHolderListings listings,
             ReadingScheduler scheduler,
             Primary primary,
             Clock clock) {
@@ -58,32 +58,33 @@ class VoteListingService {
     }
 
     /** The listed holders among the next {@code limit} addresses with a balance. */
-    EntriesOutcome entries(
+    HolderPageOutcome entries(
             TokenRule rule, Instant startsAt, Instant endsAt, UUID after, int limit) {
-        Reading reading = find(rule, startsAt).orElse(null);
+        BalanceReading reading = find(rule, startsAt).orElse(null);
         if (reading != null && reading.isMismatched()) {
-            return new EntriesOutcome.Mismatched();
+            return new HolderPageOutcome.Mismatched();
         }
         Instant minExpiry =
                 Collections.max(List.of(clock.instant(), startsAt)).plus(KEPT_AFTER_LAST_REQUEST);
         if (reading == null || !reading.isComplete()) {
-            return new EntriesOutcome.Waiting(requestReading(rule, startsAt, reading, minExpiry));
+            return new HolderPageOutcome.Waiting(
+                    requestReading(rule, startsAt, reading, minExpiry));
         }
         // Check after loading the reading: once the token is marked as lacking delegates, new
         // readings omit them.
         if (TokenDelegation.isUnreadable(rule, token(rule))) {
-            return new EntriesOutcome.Waiting(WaitingFor.NODES);
+            return new HolderPageOutcome.Waiting(WaitingFor.NODES);
         }
-        Listing listing = Listing.of(reading, rule);
+        TokenHolderListing listing = TokenHolderListing.of(reading, rule);
         if (listings.hasTooManyHolders(listing)) {
-            return new EntriesOutcome.TooMany();
+            return new HolderPageOutcome.TooMany();
         }
         Instant keepUntil = Collections.max(List.of(minExpiry, endsAt.plus(KEPT_AFTER_VOTE)));
         if (!primary.call(c -> ReadingRows.extendExpiry(c, reading.id(), keepUntil))) {
-            return new EntriesOutcome.Waiting(WaitingFor.HOLDERS);
+            return new HolderPageOutcome.Waiting(WaitingFor.HOLDERS);
         }
         List<Holding> page = primary.call(c -> HoldingRows.page(c, reading.id(), after, limit));
-        return new EntriesOutcome.Listed(
+        return new HolderPageOutcome.Listed(
                 BlockView.of(listing.block()),
                 listing.entries(page),
                 page.size() < limit ? null : WalletId.of(rule.chainId(), page.getLast().address()));
@@ -93,13 +94,13 @@ class VoteListingService {
     Optional<BigInteger> balance(TokenRule rule, Instant startsAt, Address address) {
         List<UUID> holder = List.of(WalletId.of(rule.chainId(), address));
         return find(rule, startsAt)
-                .filter(Reading::isComplete)
+                .filter(BalanceReading::isComplete)
                 .map(reading -> primary.call(c -> HoldingRows.find(c, reading.id(), holder)))
                 .map(found -> found.isEmpty() ? BigInteger.ZERO : found.getFirst().balance());
     }
 
     private WaitingFor requestReading(
-            TokenRule rule, Instant startsAt, @Nullable Reading pending, Instant expiresAt) {
+            TokenRule rule, Instant startsAt, @Nullable BalanceReading pending, Instant expiresAt) {
         if (chains.find(rule.chainId()).isEmpty()) {
             return WaitingFor.NODES;
         }
@@ -111,11 +112,11 @@ class VoteListingService {
         } else {
             primary.call(c -> ReadingRows.extendExpiry(c, pending.id(), expiresAt));
         }
-        scheduler.wake(Reading.Kind.VOTE);
+        scheduler.wake(BalanceReading.Kind.VOTE);
         return pending == null ? WaitingFor.FINALITY : pending.waitingFor();
     }
 
-    private Optional<Reading> find(TokenRule rule, Instant startsAt) {
+    private Optional<BalanceReading> find(TokenRule rule, Instant startsAt) {
         UUID tokenId = token(rule).id();
         return primary.call(c -> ReadingRows.forVote(c, tokenId, readAt(rule, startsAt)));
     }

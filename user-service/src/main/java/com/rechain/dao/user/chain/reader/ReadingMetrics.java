@@ -2,7 +2,7 @@ package com.rechain.dao.user.chain.reader;
 
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.Chains;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.BalanceReading;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.Startup;
@@ -30,13 +30,13 @@ class ReadingMetrics {
     ReadingMetrics(Chains chains, MeterRegistry registry) {
         this.registry = registry;
         for (Chain chain : chains.all()) {
-            for (Reading.Kind kind : Reading.Kind.values()) {
+            for (BalanceReading.Kind kind : BalanceReading.Kind.values()) {
                 Stream.of(Outcome.values()).forEach(outcome -> counter(chain.id(), kind, outcome));
             }
         }
     }
 
-    Counter counter(long chainId, Reading.Kind kind, Outcome outcome) {
+    Counter counter(long chainId, BalanceReading.Kind kind, Outcome outcome) {
         return registry.counter(
                 "dao.token.readings",
                 "chain",

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.chain.Chains;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.BalanceReading;
 import com.rechain.dao.user.chain.reading.ReadingLease;
 import com.rechain.dao.user.chain.reading.ReadingQueue;
 import io.quarkus.scheduler.Scheduled;
@@ -29,8 +29,8 @@ public class ReadingScheduler {
     private static final Duration POLL = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final Lane votes = new Lane(Reading.Kind.VOTE, 3);
-    private final Lane daily = new Lane(Reading.Kind.DAILY, 2);
+    private final ReadingWorkerPool votes = new ReadingWorkerPool(BalanceReading.Kind.VOTE, 3);
+    private final ReadingWorkerPool daily = new ReadingWorkerPool(BalanceReading.Kind.DAILY, 2);
     private final Set<ReadingLease> heldLeases = ConcurrentHashMap.newKeySet();
     private final Chains chains;
     private final ReadingWorker worker;
@@ -48,20 +48,21 @@ public class ReadingScheduler {
         this.clock = clock;
     }
 
-    /** The worker pool for one kind of reading; {@code nextLook} is when it polls next. */
-    private record Lane(Reading.Kind kind, Semaphore workers, AtomicReference<Instant> nextLook) {
-        Lane(Reading.Kind kind, int workers) {
+    /** The worker pool for one kind of reading; {@code nextPollAt} is when it polls next. */
+    private record ReadingWorkerPool(
+            BalanceReading.Kind kind, Semaphore workers, AtomicReference<Instant> nextPollAt) {
+        ReadingWorkerPool(BalanceReading.Kind kind, int workers) {
             this(kind, new Semaphore(workers), new AtomicReference<>(Instant.MIN));
         }
 
         void pollNoLaterThan(Instant at) {
-            nextLook.updateAndGet(planned -> at.isBefore(planned) ? at : planned);
+            nextPollAt.updateAndGet(planned -> at.isBefore(planned) ? at : planned);
         }
     }
 
     /** Polls for due readings immediately. Call it after committing a new reading. */
-    public void wake(Reading.Kind kind) {
-        Lane lane = kind == Reading.Kind.VOTE ? votes : daily;
+    public void wake(BalanceReading.Kind kind) {
+        ReadingWorkerPool lane = kind == BalanceReading.Kind.VOTE ? votes : daily;
         lane.pollNoLaterThan(Instant.MIN);
         startIfDue(lane);
     }
@@ -81,17 +82,17 @@ public class ReadingScheduler {
         }
     }
 
-    private void startIfDue(Lane lane) {
+    private void startIfDue(ReadingWorkerPool lane) {
         Instant now = clock.instant();
-        if (!now.isBefore(lane.nextLook().get()) && lane.workers().tryAcquire()) {
-            lane.nextLook().set(now.plus(POLL));
+        if (!now.isBefore(lane.nextPollAt().get()) && lane.workers().tryAcquire()) {
+            lane.nextPollAt().set(now.plus(POLL));
             Thread.ofVirtual().name("token-reader").start(() -> drain(lane));
         }
     }
 
-    private void drain(Lane lane) {
+    private void drain(ReadingWorkerPool lane) {
         try {
-            work.drain(() -> takeTurn(lane));
+            work.drain(() -> runNextDue(lane));
         } catch (RuntimeException e) {
             lane.pollNoLaterThan(clock.instant().plus(RETRY));
             if (!work.isStopping()) {
@@ -103,8 +104,8 @@ public class ReadingScheduler {
     }
 
     /** Tries to claim and run the next due reading; returns false if none is due. */
-    private boolean takeTurn(Lane lane) {
-        Reading next = primary.call(c -> ReadingQueue.next(c, lane.kind())).orElse(null);
+    private boolean runNextDue(ReadingWorkerPool lane) {
+        BalanceReading next = primary.call(c -> ReadingQueue.next(c, lane.kind())).orElse(null);
         if (next == null) {
             return false;
         }

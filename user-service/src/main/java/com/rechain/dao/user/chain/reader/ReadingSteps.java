@@ -14,14 +14,14 @@ import com.rechain.dao.tally.chain.token.Holding;
 import com.rechain.dao.tally.chain.token.TokenException;
 import com.rechain.dao.tally.chain.token.TokenFacts;
 import com.rechain.dao.tally.json.Parsed;
+import com.rechain.dao.user.chain.reading.BalanceReading;
+import com.rechain.dao.user.chain.reading.BalanceReadingProgress;
 import com.rechain.dao.user.chain.reading.HoldingRows;
-import com.rechain.dao.user.chain.reading.Progress;
-import com.rechain.dao.user.chain.reading.Reading;
 import com.rechain.dao.user.chain.reading.ReadingLease;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
-import com.rechain.dao.user.chain.token.AddressRows;
 import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenAddressRows;
 import com.rechain.dao.user.chain.token.TokenProblem;
 import com.rechain.dao.user.chain.token.TokenRows;
 import java.math.BigInteger;
@@ -47,13 +47,13 @@ final class ReadingSteps {
 
     private final Primary primary;
     private final ReadingLease lease;
-    private final Reading reading;
+    private final BalanceReading reading;
     private final Token token;
     private final Nodes nodes;
     private final Erc20 contract;
     private final IntFunction<HolderScanner> scanners;
     private Token.@Nullable Deployment deployment;
-    private @Nullable Progress progress;
+    private @Nullable BalanceReadingProgress progress;
     private @Nullable BigInteger supply;
     private int failures;
 
@@ -61,7 +61,7 @@ final class ReadingSteps {
     ReadingSteps(
             Primary primary,
             ReadingLease lease,
-            Reading reading,
+            BalanceReading reading,
             Token token,
             Nodes nodes,
             IntFunction<HolderScanner> scanners) {
@@ -83,13 +83,13 @@ final class ReadingSteps {
     }
 
     WaitingFor waitingFor() {
-        return progress != null && progress.rescans() > Progress.MAX_RESCANS
+        return progress != null && progress.rescans() > BalanceReadingProgress.MAX_RESCANS
                 ? WaitingFor.NODES
                 : WaitingFor.HOLDERS;
     }
 
-    StepOutcome next() {
-        Progress current = progress;
+    ReadingStepOutcome next() {
+        BalanceReadingProgress current = progress;
         if (current == null || isStuck(current) || (failures > 0 && isReplaced(current.block()))) {
             return begin();
         }
@@ -102,7 +102,7 @@ final class ReadingSteps {
      * Whether a daily reading should restart at a newer block. After a long scan, nodes may have
      * dropped the state of the old one.
      */
-    private boolean isStuck(Progress current) {
+    private boolean isStuck(BalanceReadingProgress current) {
         return reading.readAt() == null
                 && failures >= FAILURES_PER_BLOCK
                 && current.scannedBlock() >= current.block().number();
@@ -113,14 +113,14 @@ final class ReadingSteps {
         return !Blocks.byNumber(nodes, block.number()).hash().equals(block.hash());
     }
 
-    private StepOutcome begin() {
+    private ReadingStepOutcome begin() {
         Instant readAt = reading.readAt();
         Block block =
                 readAt == null
                         ? Blocks.finalized(nodes)
                         : Blocks.lastFinalAt(nodes, readAt).orElse(null);
         if (block == null) {
-            return new StepOutcome.NotFinal();
+            return new ReadingStepOutcome.NotFinal();
         }
         supply = contract.totalSupply(block);
         boolean hasNoSupply = supply.signum() == 0;
@@ -128,16 +128,18 @@ final class ReadingSteps {
         if (readAt == null
                 && block.number() < token.seenBlock()
                 && (hasNoSupply || reading.waitingFor() == WaitingFor.FINALITY)) {
-            return new StepOutcome.NotFinal();
+            return new ReadingStepOutcome.NotFinal();
         }
         if (hasNoSupply && (readAt == null || deployment == null)) {
-            return new StepOutcome.Unfit(TokenProblem.NO_SUPPLY);
+            return new ReadingStepOutcome.TokenUnusable(TokenProblem.NO_SUPPLY);
         }
         if (deployment == null) {
             findAndStoreDeployment(block);
         }
         return save(
-                Progress.begin(block, Math.max(token.scannedBlock(), firstBlock() - 1), 0), _ -> 0);
+                BalanceReadingProgress.begin(
+                        block, Math.max(token.scannedBlock(), firstBlock() - 1), 0),
+                _ -> 0);
     }
 
     /**
@@ -153,35 +155,35 @@ final class ReadingSteps {
         }
     }
 
-    private StepOutcome scan(Progress current) {
+    private ReadingStepOutcome scan(BalanceReadingProgress current) {
         HolderScanner.Step step =
-                scanners.apply(Math.min(current.rescans(), Progress.MAX_RESCANS))
+                scanners.apply(Math.min(current.rescans(), BalanceReadingProgress.MAX_RESCANS))
                         .next(current.scannedBlock() + 1, current.block().number());
-        primary.call(c -> AddressRows.add(c, token, step.addresses()));
+        primary.call(c -> TokenAddressRows.add(c, token, step.addresses()));
         return save(
-                Progress.begin(current.block(), step.lastBlock(), current.rescans()),
+                BalanceReadingProgress.begin(current.block(), step.lastBlock(), current.rescans()),
                 c -> TokenRows.markScanned(c, token.id(), step.lastBlock()));
     }
 
-    private StepOutcome readBalances(Progress current) {
+    private ReadingStepOutcome readBalances(BalanceReadingProgress current) {
         if (supply == null) {
             supply = contract.totalSupply(current.block());
         }
         BigInteger total = supply;
         Optional<TokenProblem> tooLarge = TokenProblem.tooLarge(total, token.facts().decimals());
         if (tooLarge.isPresent()) {
-            return new StepOutcome.Unfit(tooLarge.get());
+            return new ReadingStepOutcome.TokenUnusable(tooLarge.get());
         }
         // After a failure, make one call at a time: the provider may be rate-limiting.
         int size = Erc20.HOLDERS_PER_CALL * (reading.failures() == 0 ? PARALLEL_CALLS : 1);
         List<Address> page =
                 current.block().number() < firstBlock()
                         ? List.of()
-                        : primary.call(
-                                c -> AddressRows.page(c, token.id(), current.readUntil(), size));
+                        : primary.call(c ->
+                                TokenAddressRows.page(c, token.id(), current.lastHolderId(), size));
         if (page.isEmpty()) {
             return current.sum().equals(total)
-                    ? new StepOutcome.Complete(current)
+                    ? new ReadingStepOutcome.Complete(current)
                     : rescan(current, current.sum(), total);
         }
         List<Holding> holdings;
@@ -192,7 +194,7 @@ final class ReadingSteps {
                 throw e;
             }
             primary.call(c -> TokenRows.markWithoutDelegates(c, token.id()));
-            return new StepOutcome.DelegatesLost(e.getMessage());
+            return new ReadingStepOutcome.DelegatesLost(e.getMessage());
         }
         BigInteger sum =
                 holdings.stream().map(Holding::balance).reduce(current.sum(), BigInteger::add);
@@ -203,7 +205,7 @@ final class ReadingSteps {
         return save(
                 current.afterPage(last, holdings.size(), sum),
                 c -> {
-                    HoldingRows.clear(c, reading.id(), current.readUntil(), last);
+                    HoldingRows.clear(c, reading.id(), current.lastHolderId(), last);
                     return HoldingRows.add(c, reading.id(), token.chainId(), holdings);
                 });
     }
@@ -232,7 +234,8 @@ final class ReadingSteps {
      * Restarts the log scan after a wrong sum. A missing holder must have received tokens since the
      * last reading that added up, so the scan goes back only that far.
      */
-    private StepOutcome rescan(Progress current, BigInteger sum, BigInteger total) {
+    private ReadingStepOutcome rescan(
+            BalanceReadingProgress current, BigInteger sum, BigInteger total) {
         nodes.preferNext();
         supply = null;
         long block = current.block().number();
@@ -246,9 +249,9 @@ final class ReadingSteps {
         if (lastVerifiedBlock < 0) {
             findAndStoreDeployment(current.block());
         }
-        StepOutcome saved =
+        ReadingStepOutcome saved =
                 save(
-                        Progress.begin(
+                        BalanceReadingProgress.begin(
                                 current.block(),
                                 Math.max(lastVerifiedBlock, firstBlock() - 1),
                                 current.rescans() + 1),
@@ -257,9 +260,9 @@ final class ReadingSteps {
                 "At block %d the balances add up to %s%s, but the supply is %s. The token changes balances without Transfer logs, or the nodes leave logs out, as many nodes of Polygon do for deposits from its bridge."
                         .formatted(
                                 block, lacksHolders ? "" : "at least ", amount(sum), amount(total));
-        return saved instanceof StepOutcome.LeaseLost
+        return saved instanceof ReadingStepOutcome.LeaseLost
                 ? saved
-                : new StepOutcome.Mismatch(
+                : new ReadingStepOutcome.Mismatch(
                         current.rescans() + 1, new TokenProblem("does-not-add-up", detail));
     }
 
@@ -272,15 +275,16 @@ final class ReadingSteps {
     }
 
     /** Commits the progress together with its rows, if the lease still holds. */
-    private StepOutcome save(Progress next, SqlFunction<Connection, Integer> rows) {
+    private ReadingStepOutcome save(
+            BalanceReadingProgress next, SqlFunction<Connection, Integer> rows) {
         progress = next;
         failures = 0;
         return primary.transact(c -> {
             if (!lease.save(c, next, waitingFor())) {
-                return new StepOutcome.LeaseLost();
+                return new ReadingStepOutcome.LeaseLost();
             }
             rows.apply(c);
-            return new StepOutcome.Advanced();
+            return new ReadingStepOutcome.Advanced();
         });
     }
 }

@@ -13,16 +13,16 @@ import com.rechain.dao.tally.chain.token.TokenException;
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.NodeBudget;
-import com.rechain.dao.user.chain.reading.Progress;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.BalanceReading;
+import com.rechain.dao.user.chain.reading.BalanceReadingProgress;
 import com.rechain.dao.user.chain.reading.ReadingLease;
 import com.rechain.dao.user.chain.reading.ReadingQueue;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.SpacesOfToken;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenProblem;
 import com.rechain.dao.user.chain.token.TokenRows;
-import com.rechain.dao.user.chain.token.TokenUse;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -50,7 +50,7 @@ class ReadingWorker {
     private final Cache<String, HolderScanner> scanners =
             Caffeine.newBuilder().maximumSize(1_000).expireAfterAccess(HOUR).build();
     private final Chains chains;
-    private final TokenUse tokenUse;
+    private final SpacesOfToken tokenUse;
     private final Primary primary;
     private final DueWork work;
     private final ReadingMetrics metrics;
@@ -58,7 +58,7 @@ class ReadingWorker {
 
     ReadingWorker(
             Chains chains,
-            TokenUse tokenUse,
+            SpacesOfToken tokenUse,
             Primary primary,
             DueWork work,
             ReadingMetrics metrics,
@@ -71,15 +71,16 @@ class ReadingWorker {
         this.clock = clock;
     }
 
-    private record Turn(ReadingLease lease, Reading reading, Token token) {
+    private record LeasedReading(ReadingLease lease, BalanceReading reading, Token token) {
         boolean isDaily() {
-            return reading.kind() == Reading.Kind.DAILY;
+            return reading.kind() == BalanceReading.Kind.DAILY;
         }
     }
 
     void run(ReadingLease lease) {
         // Reload, because the previous lease owner may have saved a step just before the claim.
-        Reading reading = primary.call(c -> ReadingRows.find(c, lease.readingId())).orElse(null);
+        BalanceReading reading =
+                primary.call(c -> ReadingRows.find(c, lease.readingId())).orElse(null);
         Token token =
                 reading == null
                         ? null
@@ -88,7 +89,7 @@ class ReadingWorker {
             primary.call(lease::discard);
             return;
         }
-        Turn turn = new Turn(lease, reading, token);
+        LeasedReading turn = new LeasedReading(lease, reading, token);
         Chain chain = chains.find(token.chainId()).orElse(null);
         if (chain == null) {
             pause(turn, FAILURE_BACKOFF.longest(), WaitingFor.NODES);
@@ -102,7 +103,7 @@ class ReadingWorker {
         }
     }
 
-    private void run(Turn turn, Chain chain) {
+    private void run(LeasedReading turn, Chain chain) {
         NodeBudget budget =
                 chain.budget(turn.isDaily() ? NodeBudget.Purpose.DAILY : NodeBudget.Purpose.VOTE);
         if (budget.delay().isPositive()) {
@@ -125,25 +126,27 @@ class ReadingWorker {
                         rescans -> scanner(turn, budget.nodes(), rescans));
         try {
             switch (advance(steps, budget)) {
-                case StepOutcome.Advanced() -> pause(turn, Duration.ZERO, steps.waitingFor());
+                case ReadingStepOutcome.Advanced() ->
+                        pause(turn, Duration.ZERO, steps.waitingFor());
                 // The chain's lead time indicates how long blocks take to become final.
-                case StepOutcome.NotFinal() ->
+                case ReadingStepOutcome.NotFinal() ->
                         pause(
                                 turn,
                                 Duration.ofSeconds(Math.clamp(chain.leadSeconds() / 120, 1, 15)),
                                 WaitingFor.FINALITY);
-                case StepOutcome.Complete(Progress result) -> complete(turn, result);
-                case StepOutcome.Mismatch(int rescans, TokenProblem problem) ->
+                case ReadingStepOutcome.Complete(BalanceReadingProgress result) ->
+                        complete(turn, result);
+                case ReadingStepOutcome.Mismatch(int rescans, TokenProblem problem) ->
                         handleMismatch(turn, rescans, problem);
-                case StepOutcome.Unfit(TokenProblem problem) ->
+                case ReadingStepOutcome.TokenUnusable(TokenProblem problem) ->
                         refuse(turn, problem, steps.failures() + 1);
-                case StepOutcome.DelegatesLost(String cause) -> {
+                case ReadingStepOutcome.DelegatesLost(String cause) -> {
                     LOG.warnf(
                             "Stopped reading the delegates of a token of chain %d; votes that count them cannot open. %s",
                             chain.id(), cause);
                     pause(turn, Duration.ZERO, WaitingFor.HOLDERS);
                 }
-                case StepOutcome.LeaseLost() ->
+                case ReadingStepOutcome.LeaseLost() ->
                         LOG.debugf("Lost the lease of reading %s", turn.reading().id());
             }
         } catch (TokenException e) {
@@ -160,10 +163,10 @@ class ReadingWorker {
         }
     }
 
-    private StepOutcome advance(ReadingSteps steps, NodeBudget budget) {
+    private ReadingStepOutcome advance(ReadingSteps steps, NodeBudget budget) {
         Instant end = clock.instant().plus(TURN);
-        StepOutcome outcome = steps.next();
-        while (outcome instanceof StepOutcome.Advanced
+        ReadingStepOutcome outcome = steps.next();
+        while (outcome instanceof ReadingStepOutcome.Advanced
                 && clock.instant().isBefore(end)
                 && budget.delay().isZero()
                 && !work.isStopping()) {
@@ -172,7 +175,7 @@ class ReadingWorker {
         return outcome;
     }
 
-    private HolderScanner scanner(Turn turn, Nodes nodes, int rescans) {
+    private HolderScanner scanner(LeasedReading turn, Nodes nodes, int rescans) {
         Address contract = turn.token().contract();
         return scanners.get(
                 turn.reading().id() + " " + rescans,
@@ -182,7 +185,7 @@ class ReadingWorker {
                                 : HolderScanner.again(nodes, contract, rescans));
     }
 
-    private void complete(Turn turn, Progress result) {
+    private void complete(LeasedReading turn, BalanceReadingProgress result) {
         UUID tokenId = turn.token().id();
         Instant now = clock.instant();
         primary.transact(c -> {
@@ -197,16 +200,16 @@ class ReadingWorker {
         count(turn, ReadingMetrics.Outcome.COMPLETE);
     }
 
-    private void handleMismatch(Turn turn, int rescans, TokenProblem problem) {
+    private void handleMismatch(LeasedReading turn, int rescans, TokenProblem problem) {
         count(turn, ReadingMetrics.Outcome.MISMATCH);
-        if (rescans <= Progress.MAX_RESCANS) {
+        if (rescans <= BalanceReadingProgress.MAX_RESCANS) {
             pause(turn, Duration.ZERO, WaitingFor.HOLDERS);
             return;
         }
-        if (!turn.isDaily() && rescans == Progress.MAX_RESCANS + 1) {
+        if (!turn.isDaily() && rescans == BalanceReadingProgress.MAX_RESCANS + 1) {
             refuseUntilNextDaily(turn.token(), problem);
         }
-        refuse(turn, problem, rescans - Progress.MAX_RESCANS);
+        refuse(turn, problem, rescans - BalanceReadingProgress.MAX_RESCANS);
     }
 
     /** Refuses the token until a daily reading adds up, and schedules one within an hour. */
@@ -221,7 +224,7 @@ class ReadingWorker {
      * For a daily reading, marks the token refused until a later one succeeds. A vote's reading is
      * instead retried for as long as the vote requests it.
      */
-    private void refuse(Turn turn, TokenProblem problem, int failures) {
+    private void refuse(LeasedReading turn, TokenProblem problem, int failures) {
         if (!turn.isDaily()) {
             fail(turn, problem, failures, MISMATCH_BACKOFF);
             return;
@@ -242,7 +245,8 @@ class ReadingWorker {
                 token.contract(), token.chainId(), problem.detail());
     }
 
-    private void fail(Turn turn, TokenProblem problem, int failures, ExponentialBackoff backoff) {
+    private void fail(
+            LeasedReading turn, TokenProblem problem, int failures, ExponentialBackoff backoff) {
         count(turn, ReadingMetrics.Outcome.FAILED);
         LOG.warnf(
                 "Failed to read token %s of chain %d; will retry: %s",
@@ -250,12 +254,12 @@ class ReadingWorker {
         release(turn, backoff.after(failures), WaitingFor.NODES, failures, problem.detail());
     }
 
-    private void pause(Turn turn, Duration pause, WaitingFor waitingFor) {
+    private void pause(LeasedReading turn, Duration pause, WaitingFor waitingFor) {
         release(turn, pause, waitingFor, 0, null);
     }
 
     private void release(
-            Turn turn,
+            LeasedReading turn,
             Duration pause,
             WaitingFor waitingFor,
             int failures,
@@ -265,7 +269,7 @@ class ReadingWorker {
                         .release(c, clock.instant().plus(pause), waitingFor, failures, failure));
     }
 
-    private void count(Turn turn, ReadingMetrics.Outcome outcome) {
+    private void count(LeasedReading turn, ReadingMetrics.Outcome outcome) {
         metrics.counter(turn.token().chainId(), turn.reading().kind(), outcome).increment();
     }
 }

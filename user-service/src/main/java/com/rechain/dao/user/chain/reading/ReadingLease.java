@@ -27,15 +27,16 @@ public record ReadingLease(UUID readingId, UUID owner) {
                 connection, Sql.of("UPDATE token_reading SET due_at = ?").with(now.plus(DURATION)));
     }
 
-    public boolean save(Connection connection, Progress progress, WaitingFor waitingFor)
+    public boolean save(
+            Connection connection, BalanceReadingProgress progress, WaitingFor waitingFor)
             throws SQLException {
         Block block = progress.block();
         return update(
                 connection,
                 Sql.of(SAVE)
                         .with(block.number(), block.hash(), block.time())
-                        .with(progress.scannedBlock(), progress.rescans(), progress.readUntil())
-                        .with(progress.holders(), progress.sum(), waitingFor));
+                        .with(progress.scannedBlock(), progress.rescans(), progress.lastHolderId())
+                        .with(progress.holderCount(), progress.sum(), waitingFor));
     }
 
     /**

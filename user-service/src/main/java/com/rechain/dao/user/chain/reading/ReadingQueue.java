@@ -19,7 +19,7 @@ public final class ReadingQueue {
     private ReadingQueue() {}
 
     /** The reading that is due first, which may be in the future. */
-    public static Optional<Reading> next(Connection connection, Reading.Kind kind)
+    public static Optional<BalanceReading> next(Connection connection, BalanceReading.Kind kind)
             throws SQLException {
         return Sql.of(
                         "SELECT * FROM token_reading WHERE state = 'PENDING' AND kind = ? ORDER BY due_at LIMIT 1")
@@ -32,8 +32,8 @@ public final class ReadingQueue {
      * readings to the end of the queue, so a token with many votes gets no more turns than one with
      * few.
      */
-    public static Optional<ReadingLease> claim(Connection connection, Reading reading, Instant now)
-            throws SQLException {
+    public static Optional<ReadingLease> claim(
+            Connection connection, BalanceReading reading, Instant now) throws SQLException {
         ReadingLease lease = new ReadingLease(reading.id(), Ids.next());
         if (Sql.of(CLAIM)
                         .with(

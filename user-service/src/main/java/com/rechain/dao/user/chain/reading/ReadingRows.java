@@ -33,7 +33,7 @@ public final class ReadingRows {
                 .with(
                         Ids.next(),
                         tokenId,
-                        Reading.Kind.DAILY,
+                        BalanceReading.Kind.DAILY,
                         null,
                         WaitingFor.HOLDERS,
                         dueAt,
@@ -47,25 +47,26 @@ public final class ReadingRows {
             Connection connection, UUID tokenId, Instant readAt, Instant now, Instant expiresAt)
             throws SQLException {
         return Sql.of(INSERT)
-                .with(Ids.next(), tokenId, Reading.Kind.VOTE, readAt, WaitingFor.FINALITY)
+                .with(Ids.next(), tokenId, BalanceReading.Kind.VOTE, readAt, WaitingFor.FINALITY)
                 .with(readAt.isAfter(now) ? readAt : now, now, expiresAt)
                 .update(connection);
     }
 
-    public static Optional<Reading> find(Connection connection, UUID id) throws SQLException {
+    public static Optional<BalanceReading> find(Connection connection, UUID id)
+            throws SQLException {
         return Sql.of("SELECT * FROM token_reading WHERE id = ?")
                 .with(id)
                 .first(connection, ReadingRows::read);
     }
 
-    public static Optional<Reading> forVote(Connection connection, UUID tokenId, Instant readAt)
-            throws SQLException {
+    public static Optional<BalanceReading> forVote(
+            Connection connection, UUID tokenId, Instant readAt) throws SQLException {
         return Sql.of("SELECT * FROM token_reading WHERE token_id = ? AND read_at = ?")
                 .with(tokenId, readAt)
                 .first(connection, ReadingRows::read);
     }
 
-    public static Optional<Reading> pendingDaily(Connection connection, UUID tokenId)
+    public static Optional<BalanceReading> pendingDaily(Connection connection, UUID tokenId)
             throws SQLException {
         return Sql.of(
                         "SELECT * FROM token_reading WHERE token_id = ? AND state = 'PENDING' AND kind = 'DAILY'")
@@ -74,13 +75,13 @@ public final class ReadingRows {
     }
 
     /** The complete reading with the highest block, of either kind. */
-    public static Optional<Reading> newest(Connection connection, UUID tokenId)
+    public static Optional<BalanceReading> newest(Connection connection, UUID tokenId)
             throws SQLException {
         return newestUpTo(connection, tokenId, Long.MAX_VALUE);
     }
 
-    public static Optional<Reading> newestUpTo(Connection connection, UUID tokenId, long block)
-            throws SQLException {
+    public static Optional<BalanceReading> newestUpTo(
+            Connection connection, UUID tokenId, long block) throws SQLException {
         return Sql.of(NEWEST).with(tokenId, block).first(connection, ReadingRows::read);
     }
 
@@ -119,11 +120,11 @@ public final class ReadingRows {
         return Sql.of("DELETE FROM token_reading WHERE id = ?").with(id).update(connection);
     }
 
-    static Reading read(ResultSet row) throws SQLException {
-        return new Reading(
+    static BalanceReading read(ResultSet row) throws SQLException {
+        return new BalanceReading(
                 Columns.id(row, "id"),
                 Columns.id(row, "token_id"),
-                Reading.Kind.valueOf(row.getString("kind")),
+                BalanceReading.Kind.valueOf(row.getString("kind")),
                 Columns.instantOrNull(row, "read_at"),
                 "COMPLETE".equals(row.getString("state")),
                 row.getString("block_hash") == null ? null : progress(row),
@@ -134,8 +135,8 @@ public final class ReadingRows {
                 Columns.instant(row, "created_at"));
     }
 
-    private static Progress progress(ResultSet row) throws SQLException {
-        return new Progress(
+    private static BalanceReadingProgress progress(ResultSet row) throws SQLException {
+        return new BalanceReadingProgress(
                 new Block(
                         row.getLong("block_number"),
                         row.getString("block_hash"),

@@ -1,13 +1,13 @@
 package com.rechain.dao.user.chain.tracking;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.chain.Chain;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.Chains;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -64,7 +64,7 @@ public class ChainResource {
                         .map(chain -> new ChainView(chain.id(), chain.name(), chain.leadSeconds()))
                         .toList();
         return Response.ok(new ChainList(items))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_EVERYONE)
                 .build();
     }
 
@@ -86,7 +86,7 @@ public class ChainResource {
         return Response.ok(
                         tokens.refresh(
                                 chain(chainId),
-                                Addresses.require("contract", contract, chainId),
+                                ChainAddresses.require("contract", contract, chainId),
                                 caller.require().userId()))
                 .build();
     }
@@ -100,7 +100,7 @@ public class ChainResource {
     @Problems("not-found: no such chain, or the token was not looked up")
     public Response token(
             @PathParam("chainId") long chainId, @PathParam("contract") String contract) {
-        return tokens.find(chain(chainId), Addresses.require("contract", contract, chainId))
+        return tokens.find(chain(chainId), ChainAddresses.require("contract", contract, chainId))
                 .map(token -> Response.ok(token).build())
                 .orElseGet(() ->
                         ProblemResponses.of(

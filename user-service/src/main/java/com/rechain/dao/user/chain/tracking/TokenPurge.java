@@ -7,9 +7,9 @@ import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.reading.HoldingRows;
 import com.rechain.dao.user.chain.reading.ReadingRows;
-import com.rechain.dao.user.chain.token.AddressRows;
+import com.rechain.dao.user.chain.token.SpacesOfToken;
+import com.rechain.dao.user.chain.token.TokenAddressRows;
 import com.rechain.dao.user.chain.token.TokenRows;
-import com.rechain.dao.user.chain.token.TokenUse;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
@@ -27,12 +27,12 @@ class TokenPurge {
     private static final Duration UNUSED_TOKEN_RETENTION = Duration.ofDays(7);
 
     private final Chains chains;
-    private final TokenUse use;
+    private final SpacesOfToken use;
     private final Primary primary;
     private final DueWork work;
     private final Clock clock;
 
-    TokenPurge(Chains chains, TokenUse use, Primary primary, DueWork work, Clock clock) {
+    TokenPurge(Chains chains, SpacesOfToken use, Primary primary, DueWork work, Clock clock) {
         this.chains = chains;
         this.use = use;
         this.primary = primary;
@@ -57,7 +57,7 @@ class TokenPurge {
                     primary.call(c -> TokenRows.find(c, id)).filter(use::hasSpace).isPresent();
             if (!isUsed && primary.call(c -> TokenRows.hide(c, id, cutoff))) {
                 primary.call(c -> ReadingRows.supersede(c, id, Ids.BEFORE_ALL, now));
-                delete(c -> AddressRows.deleteSome(c, id), c -> TokenRows.delete(c, id));
+                delete(c -> TokenAddressRows.deleteSome(c, id), c -> TokenRows.delete(c, id));
             }
         }
         for (UUID id : primary.call(c -> ReadingRows.expire(c, now))) {

@@ -6,12 +6,12 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.Chain;
 import com.rechain.dao.user.chain.reader.ReadingScheduler;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.BalanceReading;
 import com.rechain.dao.user.chain.reading.ReadingQueue;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
-import com.rechain.dao.user.chain.token.AddressRows;
 import com.rechain.dao.user.chain.token.Token;
+import com.rechain.dao.user.chain.token.TokenAddressRows;
 import com.rechain.dao.user.chain.token.TokenRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -98,7 +98,7 @@ public class TokenService {
                 return 0;
             }
             // Scans leave the zero address out, but some tokens let it hold a balance.
-            AddressRows.add(c, token, List.of(Address.ZERO));
+            TokenAddressRows.add(c, token, List.of(Address.ZERO));
             return ReadingRows.addDaily(c, token.id(), token.askedAt(), token.askedAt());
         });
     }
@@ -112,13 +112,13 @@ public class TokenService {
                             Collections.max(
                                     List.of(clock.instant(), next.createdAt().plus(afterLast)));
                     primary.call(c -> ReadingQueue.expedite(c, next.id(), due));
-                    scheduler.wake(Reading.Kind.DAILY);
+                    scheduler.wake(BalanceReading.Kind.DAILY);
                 });
     }
 
     private static TokenView view(Connection connection, Chain chain, Token token)
             throws SQLException {
-        Optional<Reading> shown =
+        Optional<BalanceReading> shown =
                 token.state() == Token.State.SCANNING
                         ? ReadingRows.pendingDaily(connection, token.id())
                         : ReadingRows.newest(connection, token.id());

@@ -1,11 +1,11 @@
 package com.rechain.dao.user.chain.tracking;
 
 import com.rechain.dao.tally.chain.token.TokenFacts;
-import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.chain.BlockView;
 import com.rechain.dao.user.chain.Chain;
-import com.rechain.dao.user.chain.reading.Progress;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.ChainAddresses;
+import com.rechain.dao.user.chain.reading.BalanceReading;
+import com.rechain.dao.user.chain.reading.BalanceReadingProgress;
 import com.rechain.dao.user.chain.reading.WaitingFor;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenProblem;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record TokenView(
         @Schema(examples = "1") long chainId,
         @Schema(examples = "Ethereum") String chainName,
-        @Schema(examples = Addresses.EXAMPLE) String contract,
+        @Schema(examples = ChainAddresses.EXAMPLE) String contract,
         @Schema(
                         description =
                                 "As the contract says, like the symbol. Both can be empty, and prove nothing")
@@ -40,9 +40,9 @@ record TokenView(
     @Schema(name = "TokenProgress", description = "All are 0 before the scan begins")
     record Scan(long fromBlock, long scannedBlock, long finalBlock) {}
 
-    static TokenView of(Chain chain, Token token, @Nullable Reading reading) {
+    static TokenView of(Chain chain, Token token, @Nullable BalanceReading reading) {
         TokenFacts facts = token.facts();
-        Progress progress = reading == null ? null : reading.progress();
+        BalanceReadingProgress progress = reading == null ? null : reading.progress();
         return new TokenView(
                 chain.id(),
                 chain.name(),
@@ -55,14 +55,15 @@ record TokenView(
                 facts.delegates(),
                 token.state(),
                 scan(token.deployment(), progress),
-                progress == null ? 0 : progress.holders(),
+                progress == null ? 0 : progress.holderCount(),
                 reading != null && reading.isComplete()
                         ? BlockView.of(reading.result().block())
                         : null,
                 reading == null || reading.isComplete() ? token.refusal() : delayCause(reading));
     }
 
-    private static Scan scan(Token.@Nullable Deployment deployment, @Nullable Progress progress) {
+    private static Scan scan(
+            Token.@Nullable Deployment deployment, @Nullable BalanceReadingProgress progress) {
         if (deployment == null || progress == null) {
             return new Scan(0, 0, 0);
         }
@@ -73,7 +74,7 @@ record TokenView(
                 last);
     }
 
-    private static @Nullable TokenProblem delayCause(Reading reading) {
+    private static @Nullable TokenProblem delayCause(BalanceReading reading) {
         if (reading.failure() != null) {
             return TokenProblem.nodesFailing(reading.failure());
         }

@@ -175,7 +175,7 @@ public class Account {
 
     /** Replaces the email address with a placeholder, so another account can take it. */
     void loseAddress(Instant now) {
-        email = id + AddressOwnership.NO_MAILBOX;
+        email = id + EmailOwnership.NO_MAILBOX;
         emailKey = NO_ADDRESS_KEY + id;
         emailVerifiedAt = null;
         updatedAt = now;

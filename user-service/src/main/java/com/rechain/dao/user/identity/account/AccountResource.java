@@ -61,7 +61,7 @@ public class AccountResource {
     @APIResponseSchema(AccountView.class)
     @Problems("not-found: the account was closed")
     public Response me() {
-        return reads.own(caller.require().userId())
+        return reads.findOwn(caller.require().userId())
                 .map(AccountResource::ok)
                 .orElseGet(AccountResource::unknown);
     }
@@ -115,7 +115,7 @@ public class AccountResource {
     @APIResponseSchema(PublicAccountView.class)
     @Problems("not-found")
     public Response user(@PathParam("id") UUID id) {
-        return reads.visible(id)
+        return reads.findPublic(id)
                 .map(account -> Response.ok(account).build())
                 .orElseGet(AccountResource::unknown);
     }

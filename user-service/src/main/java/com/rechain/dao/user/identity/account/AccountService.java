@@ -71,14 +71,14 @@ public class AccountService {
 
     /**
      * Creates an account without an email address, in the current transaction. {@link
-     * AddressOwnership#assign} can add one later.
+     * EmailOwnership#assign} can add one later.
      */
     @Transactional(TxType.MANDATORY)
     public AccountView registerWithoutAddress(
             Handle handle, String displayName, @Nullable String locale) {
         Instant now = clock.instant();
         UUID id = Ids.next();
-        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
+        EmailAddress placeholderEmail = EmailOwnership.placeholderFor(id);
         NewAccount registered = new NewAccount(handle, placeholderEmail, displayName, locale);
         return persistAndAnnounce(Account.registerClaimant(id, registered, now), now);
     }

@@ -40,7 +40,7 @@ public class AddresslessAccounts {
                                 + Long.toString(
                                         ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
                                         Character.MAX_RADIX));
-        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
+        EmailAddress placeholderEmail = EmailOwnership.placeholderFor(id);
         Instant now = clock.instant();
         Account account =
                 Account.addressless(

@@ -68,7 +68,7 @@ public class WalletAccounts {
             return known.view();
         }
         Instant now = clock.instant();
-        EmailAddress placeholderEmail = AddressOwnership.placeholderFor(id);
+        EmailAddress placeholderEmail = EmailOwnership.placeholderFor(id);
         NewAccount newAccount =
                 new NewAccount(handleFor(address), placeholderEmail, address.checksummed(), locale);
         Account account = known == null ? Account.register(id, newAccount, now) : known;

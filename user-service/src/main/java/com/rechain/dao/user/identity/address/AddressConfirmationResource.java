@@ -4,9 +4,9 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.identity.address.ConfirmationOutcome.NothingToConfirm;
-import com.rechain.dao.user.identity.address.ConfirmationOutcome.Requested;
-import com.rechain.dao.user.identity.address.ConfirmationOutcome.Throttled;
+import com.rechain.dao.user.identity.address.ResendConfirmationOutcome.NothingToConfirm;
+import com.rechain.dao.user.identity.address.ResendConfirmationOutcome.Requested;
+import com.rechain.dao.user.identity.address.ResendConfirmationOutcome.Throttled;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
 import com.rechain.dao.user.shared.web.Client;
 import io.quarkus.security.Authenticated;
@@ -30,10 +30,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class AddressConfirmationResource {
-    private final AddressConfirmation confirmations;
+    private final EmailConfirmationMails confirmations;
     private final CurrentCaller caller;
 
-    AddressConfirmationResource(AddressConfirmation confirmations, CurrentCaller caller) {
+    AddressConfirmationResource(EmailConfirmationMails confirmations, CurrentCaller caller) {
         this.confirmations = confirmations;
         this.caller = caller;
     }

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.address;
 
-import com.rechain.dao.user.identity.account.AddressOwnership;
-import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
+import com.rechain.dao.user.identity.account.EmailOwnership;
+import com.rechain.dao.user.identity.account.extension.MembershipsByEmail;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
@@ -9,7 +9,7 @@ import com.rechain.dao.user.identity.link.action.LinkAction;
 import com.rechain.dao.user.identity.link.action.LinkAnswers;
 import com.rechain.dao.user.identity.link.action.LinkOutcome;
 import com.rechain.dao.user.identity.link.action.LinkOutcome.Done;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
+import com.rechain.dao.user.identity.notice.LinkPagePlaceholders;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -23,20 +23,20 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class ConfirmAddressAction implements LinkAction {
-    private final AddressLinks addressLinks;
-    private final AddressOwnership addresses;
-    private final NotificationAddresses notifications;
-    private final AccountPlaceholders words;
+    private final EmailOwnershipLinks addressLinks;
+    private final EmailOwnership addresses;
+    private final WalletNotificationEmails notifications;
+    private final LinkPagePlaceholders words;
     private final SecurityLog log;
-    private final ProvedAddresses provedAddresses;
+    private final MembershipsByEmail provedAddresses;
 
     ConfirmAddressAction(
-            AddressLinks addressLinks,
-            AddressOwnership addresses,
-            NotificationAddresses notifications,
-            AccountPlaceholders words,
+            EmailOwnershipLinks addressLinks,
+            EmailOwnership addresses,
+            WalletNotificationEmails notifications,
+            LinkPagePlaceholders words,
             SecurityLog log,
-            ProvedAddresses provedAddresses) {
+            MembershipsByEmail provedAddresses) {
         this.provedAddresses = provedAddresses;
         this.addressLinks = addressLinks;
         this.addresses = addresses;

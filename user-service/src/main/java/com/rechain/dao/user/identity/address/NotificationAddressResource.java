@@ -40,13 +40,13 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class NotificationAddressResource {
-    private final NotificationAddresses addresses;
+    private final WalletNotificationEmails addresses;
     private final RecentSignIn recentSignIn;
     private final MailThrottle throttle;
     private final CurrentCaller caller;
 
     NotificationAddressResource(
-            NotificationAddresses addresses,
+            WalletNotificationEmails addresses,
             RecentSignIn recentSignIn,
             MailThrottle throttle,
             CurrentCaller caller) {

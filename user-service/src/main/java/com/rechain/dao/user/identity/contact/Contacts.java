@@ -28,7 +28,7 @@ public class Contacts {
     }
 
     /** The contacts of the active accounts among {@code ids}. */
-    public List<ContactView> of(List<UUID> ids) {
+    public List<ContactView> findActive(List<UUID> ids) {
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -44,7 +44,7 @@ public class Contacts {
     public Optional<String> address(UUID accountId) {
         return WalletView.isWalletId(accountId)
                 ? Optional.empty()
-                : of(List.of(accountId)).stream().findFirst().map(ContactView::address);
+                : findActive(List.of(accountId)).stream().findFirst().map(ContactView::address);
     }
 
     /** The language that an account has chosen, as a BCP 47 tag. */

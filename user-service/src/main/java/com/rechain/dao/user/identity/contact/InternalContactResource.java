@@ -34,6 +34,6 @@ public class InternalContactResource {
     @POST
     @Operation(hidden = true)
     public ContactsView contacts(@NotNull @Valid ContactsRequest request) {
-        return new ContactsView(contacts.of(request.ids()));
+        return new ContactsView(contacts.findActive(request.ids()));
     }
 }

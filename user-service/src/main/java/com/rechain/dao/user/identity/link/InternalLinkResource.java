@@ -41,7 +41,7 @@ public class InternalLinkResource {
     @POST
     @Operation(hidden = true)
     public Response links(@NotNull @Valid LinksRequest request) {
-        return NoStoreResponses.ok(new LinksView(links.of(request.ids())));
+        return NoStoreResponses.ok(new LinksView(links.find(request.ids())));
     }
 
     /** A POST, so that no cache and no access log keeps the token. It changes nothing. */
@@ -49,7 +49,7 @@ public class InternalLinkResource {
     @Path("/{id}")
     @Operation(hidden = true)
     public Response link(@PathParam("id") UUID id) {
-        return Optional.ofNullable(links.of(List.of(id)).get(id))
+        return Optional.ofNullable(links.find(List.of(id)).get(id))
                 .map(NoStoreResponses::ok)
                 .orElseGet(() ->
                         ProblemResponses.of(

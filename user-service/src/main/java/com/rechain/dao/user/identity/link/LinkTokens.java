@@ -40,12 +40,12 @@ public class LinkTokens {
         hmac = HmacSha256.withKey(PURPOSE + secret);
     }
 
-    String of(UUID linkId) {
+    String tokenFor(UUID linkId) {
         return token(linkId, NO_SUBJECT);
     }
 
     /** A token that is valid only together with the id of {@code subject}, such as a proposal. */
-    public String of(UUID linkId, UUID subject) {
+    public String tokenFor(UUID linkId, UUID subject) {
         return token(linkId, Ids.toBytes(subject));
     }
 

@@ -111,7 +111,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
     }
 
     /** The link with this token, if it was used. */
-    public Optional<MailLink> used(String token) {
+    public Optional<MailLink> findUsed(String token) {
         return findInState(token, LinkState.USED);
     }
 
@@ -142,7 +142,7 @@ public class MailLinks implements AccountClosingStep, AccountMergeStep {
 
     /** Revokes the account's ballot links in one space. */
     @Transactional(TxType.MANDATORY)
-    public void endBallotLinks(UUID spaceId, UUID accountId) {
+    public void revokeBallotLinks(UUID spaceId, UUID accountId) {
         rows.revokeBySubject(spaceId, accountId, LinkKind.BALLOT, clock.instant());
     }
 

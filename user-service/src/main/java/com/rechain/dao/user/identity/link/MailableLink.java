@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param invitee the invited person; null except for open invitation links
  */
 public record MailableLink(
-        LinkState state, String path, @Nullable String code, @Nullable InvitedReader invitee) {
+        LinkState state,
+        String path,
+        @Nullable String code,
+        @Nullable InvitationRecipient invitee) {
     /** Leaves path and code out, so that no log has them. */
     @Override
     public String toString() {

@@ -13,10 +13,10 @@ import java.util.UUID;
 class MailableLinks {
     private final LinkRows rows;
     private final LinkTokens tokens;
-    private final InvitedReaders readers;
+    private final InvitationRecipients readers;
     private final Clock clock;
 
-    MailableLinks(LinkRows rows, LinkTokens tokens, InvitedReaders readers, Clock clock) {
+    MailableLinks(LinkRows rows, LinkTokens tokens, InvitationRecipients readers, Clock clock) {
         this.rows = rows;
         this.tokens = tokens;
         this.readers = readers;
@@ -24,11 +24,11 @@ class MailableLinks {
     }
 
     /** The links by id. Unknown ids are left out. */
-    Map<UUID, MailableLink> of(List<UUID> ids) {
+    Map<UUID, MailableLink> find(List<UUID> ids) {
         Instant now = clock.instant();
         List<StoredLink> found = rows.find(ids);
-        Map<UUID, InvitedReader> invitees =
-                readers.of(
+        Map<UUID, InvitationRecipient> invitees =
+                readers.find(
                         found.stream()
                                 .filter(stored -> stored.stateAt(now) == LinkState.OPEN)
                                 .map(StoredLink::link)
@@ -42,7 +42,7 @@ class MailableLinks {
                     id,
                     new MailableLink(
                             stored.stateAt(now),
-                            "/links/" + tokens.of(id),
+                            "/links/" + tokens.tokenFor(id),
                             code,
                             invitees.get(id)));
         }

@@ -43,7 +43,7 @@ public class LoginService {
     private final CredentialService credentials;
     private final PasswordHasher hasher;
     private final SuspensionRows suspensions;
-    private final SecondStep secondStep;
+    private final SecondFactorChallenges secondStep;
     private final SignIns signIns;
     private final LoginThrottle throttle;
     private final SecurityLog log;
@@ -54,7 +54,7 @@ public class LoginService {
             CredentialService credentials,
             PasswordHasher hasher,
             SuspensionRows suspensions,
-            SecondStep secondStep,
+            SecondFactorChallenges secondStep,
             SignIns signIns,
             LoginThrottle throttle,
             SecurityLog log,
@@ -71,7 +71,7 @@ public class LoginService {
     }
 
     /** Identifies a sign-in: the email address that is throttled, and its account lookup. */
-    private record Name(EmailAddress who, Supplier<Optional<AccountView>> account) {}
+    private record SignInName(EmailAddress throttleKey, Supplier<Optional<AccountView>> account) {}
 
     /**
      * Signs in with address and password.
@@ -80,7 +80,7 @@ public class LoginService {
      *     does not count
      */
     public LoginOutcome login(EmailAddress email, String password, Client client) {
-        return login(new Name(email, () -> accounts.findByEmail(email)), password, client);
+        return login(new SignInName(email, () -> accounts.findByEmail(email)), password, client);
     }
 
     /**
@@ -92,11 +92,12 @@ public class LoginService {
     public LoginOutcome login(Handle handle, String password, Client client) {
         // Attempts are counted by email address, so use a synthetic one that no account has.
         EmailAddress email = EmailAddress.parse(handle.text() + "@handle.invalid").orElseThrow();
-        return login(new Name(email, () -> accounts.findWithoutAddress(handle)), password, client);
+        return login(
+                new SignInName(email, () -> accounts.findWithoutAddress(handle)), password, client);
     }
 
-    private LoginOutcome login(Name name, String password, Client client) {
-        EmailAddress email = name.who();
+    private LoginOutcome login(SignInName name, String password, Client client) {
+        EmailAddress email = name.throttleKey();
         requireHashCapacity();
         Attempt attempt = throttle.attempt(email, client);
         Optional<Duration> delay = attempt.delay();
@@ -107,7 +108,7 @@ public class LoginService {
         try {
             return checkPassword(name, password, client, attempt);
         } catch (HashPoolFullException e) {
-            throttle.takeBack(attempt);
+            throttle.rollBack(attempt);
             countOutcome("overloaded");
             throw e;
         }
@@ -123,8 +124,9 @@ public class LoginService {
         }
     }
 
-    private LoginOutcome checkPassword(Name name, String password, Client client, Attempt attempt) {
-        EmailAddress email = name.who();
+    private LoginOutcome checkPassword(
+            SignInName name, String password, Client client, Attempt attempt) {
+        EmailAddress email = name.throttleKey();
         Optional<AccountView> account = name.account().get();
         UUID id = account.map(AccountView::id).orElse(NO_ACCOUNT);
         PasswordHash stored = credentials.password(id).orElse(null);

@@ -10,8 +10,8 @@ import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.login.cookie.SignedInView;
 import com.rechain.dao.user.identity.oidc.proof.BeginOutcome;
 import com.rechain.dao.user.identity.oidc.proof.BeginOutcome.Begun;
-import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
-import com.rechain.dao.user.identity.oidc.proof.SignInCookie;
+import com.rechain.dao.user.identity.oidc.proof.OidcAuthentication;
+import com.rechain.dao.user.identity.oidc.proof.OidcSignInCookie;
 import com.rechain.dao.user.identity.oidc.provider.IdentityProvider;
 import com.rechain.dao.user.identity.oidc.provider.SignInAttempt;
 import com.rechain.dao.user.identity.oidc.signin.ProviderSignIns;
@@ -45,18 +45,18 @@ public class OidcResource {
     static final String PATH = "/api/v1/auth/oidc";
 
     private final IdentityProvider provider;
-    private final IdentityProofs proofs;
+    private final OidcAuthentication proofs;
     private final ProviderSignIns signIns;
-    private final SignInCookie cookie;
+    private final OidcSignInCookie cookie;
     private final SignedInResponses responses;
     private final KnownDevices devices;
     private final Chains chains;
 
     OidcResource(
             IdentityProvider provider,
-            IdentityProofs proofs,
+            OidcAuthentication proofs,
             ProviderSignIns signIns,
-            SignInCookie cookie,
+            OidcSignInCookie cookie,
             SignedInResponses responses,
             KnownDevices devices,
             Chains chains) {

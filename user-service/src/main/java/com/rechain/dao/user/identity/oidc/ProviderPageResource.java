@@ -7,7 +7,7 @@ import com.rechain.dao.user.identity.login.cookie.SignedInResponses;
 import com.rechain.dao.user.identity.oidc.page.PageHtml;
 import com.rechain.dao.user.identity.oidc.page.PageResponses;
 import com.rechain.dao.user.identity.oidc.page.PageTexts;
-import com.rechain.dao.user.identity.oidc.proof.SignInCookie;
+import com.rechain.dao.user.identity.oidc.proof.OidcSignInCookie;
 import com.rechain.dao.user.identity.oidc.provider.IdentityProvider;
 import com.rechain.dao.user.identity.oidc.signin.ProviderSignIns;
 import com.rechain.dao.user.identity.session.OpenedSession;
@@ -54,14 +54,14 @@ public class ProviderPageResource {
 
     private final IdentityProvider provider;
     private final ProviderSignIns signIns;
-    private final SignInCookie cookie;
+    private final OidcSignInCookie cookie;
     private final SignedInResponses responses;
     private final KnownDevices devices;
 
     ProviderPageResource(
             IdentityProvider provider,
             ProviderSignIns signIns,
-            SignInCookie cookie,
+            OidcSignInCookie cookie,
             SignedInResponses responses,
             KnownDevices devices) {
         this.provider = provider;

@@ -8,7 +8,7 @@ import com.rechain.dao.user.identity.passkey.verification.Passkey;
 import com.rechain.dao.user.identity.passkey.verification.PasskeyVerifier;
 import com.rechain.dao.user.identity.passkey.verification.RelyingParty;
 import com.rechain.dao.user.identity.passkey.verification.VerifiedPasskey;
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -30,7 +30,7 @@ public class PasskeyChecks implements SignInMethod {
     private final Optional<RelyingParty> party;
     private final Clock clock;
 
-    PasskeyChecks(PasskeyRows rows, PasskeyVerifier verifier, PublicAddress address, Clock clock) {
+    PasskeyChecks(PasskeyRows rows, PasskeyVerifier verifier, PlatformUrl address, Clock clock) {
         this.rows = rows;
         this.verifier = verifier;
         this.clock = clock;

@@ -27,7 +27,7 @@ import com.rechain.dao.user.identity.password.HashPoolFullException;
 import com.rechain.dao.user.identity.secondfactor.FactorChanges;
 import com.rechain.dao.user.identity.secondfactor.NewRecoveryCodes;
 import com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens;
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -58,7 +58,7 @@ class Passkeys {
             FactorChanges factors,
             SignInMethods methods,
             AccountService accounts,
-            PublicAddress address,
+            PlatformUrl address,
             BrandConfig brand,
             Clock clock) {
         this.rows = rows;
@@ -143,7 +143,7 @@ class Passkeys {
         if (!challenges.use(challenge)) {
             return addedBefore(passkey);
         }
-        if (factors.of(accountId).passkeys() >= MAX_PASSKEYS) {
+        if (factors.find(accountId).passkeys() >= MAX_PASSKEYS) {
             return new TooMany();
         }
         rows.insert(passkey);

@@ -47,8 +47,8 @@ class AccountData implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        document.value("account", accounts.own(personId).orElse(null));
-        for (ContactView contact : contacts.of(List.of(personId))) {
+        document.value("account", accounts.findOwn(personId).orElse(null));
+        for (ContactView contact : contacts.findActive(List.of(personId))) {
             if (contact.shared()) {
                 document.value("sharedAddress", contact.address());
             }

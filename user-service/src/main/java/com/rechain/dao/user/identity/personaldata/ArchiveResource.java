@@ -1,6 +1,6 @@
 package com.rechain.dao.user.identity.personaldata;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -41,14 +41,14 @@ public class ArchiveResource {
     private static final String ZIP = "application/zip";
     private static final Duration RETRY_AFTER = Duration.ofMinutes(1);
 
-    private final ArchiveWriter archives;
+    private final PersonalDataZipWriter archives;
     private final AccountService accounts;
     private final CostlyRequestThrottle throttle;
     private final CurrentCaller caller;
     private final Clock clock;
 
     ArchiveResource(
-            ArchiveWriter archives,
+            PersonalDataZipWriter archives,
             AccountService accounts,
             CostlyRequestThrottle throttle,
             CurrentCaller caller,
@@ -108,7 +108,7 @@ public class ArchiveResource {
         StreamingOutput body = output -> archives.write(account, readme, output);
         return Response.ok(body)
                 .type(ZIP)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         "attachment; filename=\"data-" + account.handle() + ".zip\"")

@@ -42,7 +42,7 @@ class RemoteParts {
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(CHECK_TIMEOUT)
                     .build();
-    private final Map<RemotePart, URI> services;
+    private final Map<RemoteDataFile, URI> services;
     private final InternalSecretHeaders headers;
     private final Vertx vertx;
 
@@ -55,10 +55,10 @@ class RemoteParts {
             Vertx vertx) {
         services =
                 Map.of(
-                        RemotePart.PROPOSALS, proposals,
-                        RemotePart.VOTES, votes,
-                        RemotePart.NOTIFICATIONS, notifications,
-                        RemotePart.FILES, files);
+                        RemoteDataFile.PROPOSALS, proposals,
+                        RemoteDataFile.VOTES, votes,
+                        RemoteDataFile.NOTIFICATIONS, notifications,
+                        RemoteDataFile.FILES, files);
         this.headers = headers;
         this.vertx = vertx;
     }
@@ -74,7 +74,7 @@ class RemoteParts {
      * @throws IOException if it cannot
      */
     @Retry(maxRetries = 1, delay = 50, retryOn = IOException.class)
-    void check(RemotePart part, UUID personId) throws IOException {
+    void check(RemoteDataFile part, UUID personId) throws IOException {
         HttpResponse<Void> response =
                 send(request(part, personId).HEAD(), BodyHandlers.discarding(), CHECK_TIMEOUT);
         requireOk(response);
@@ -85,7 +85,7 @@ class RemoteParts {
      *
      * @throws IOException if it cannot be read completely, or not be written
      */
-    void copy(RemotePart part, UUID personId, OutputStream output) throws IOException {
+    void copy(RemoteDataFile part, UUID personId, OutputStream output) throws IOException {
         try (InputStream body = open(part, personId)) {
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = read(part, personId, body, buffer);
@@ -96,7 +96,7 @@ class RemoteParts {
         }
     }
 
-    private InputStream open(RemotePart part, UUID personId) throws IOException {
+    private InputStream open(RemoteDataFile part, UUID personId) throws IOException {
         try {
             HttpResponse<InputStream> response =
                     send(
@@ -113,7 +113,7 @@ class RemoteParts {
         }
     }
 
-    private int read(RemotePart part, UUID personId, InputStream body, byte[] buffer)
+    private int read(RemoteDataFile part, UUID personId, InputStream body, byte[] buffer)
             throws IOException {
         long timerId = vertx.setTimer(IDLE_TIMEOUT.toMillis(), _ -> abandon(body));
         try {
@@ -137,14 +137,14 @@ class RemoteParts {
         }
     }
 
-    private static IOException logFailure(RemotePart part, UUID personId, IOException cause) {
+    private static IOException logFailure(RemoteDataFile part, UUID personId, IOException cause) {
         LOG.errorf(
                 "Failed to read the data of user %s from %s; their archive breaks off: %s",
                 personId, part.service(), cause.toString());
         return new IOException("Failed to read from " + part.service(), cause);
     }
 
-    private HttpRequest.Builder request(RemotePart part, UUID personId) {
+    private HttpRequest.Builder request(RemoteDataFile part, UUID personId) {
         String service = Objects.requireNonNull(services.get(part)).toString();
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(

@@ -27,7 +27,7 @@ class ProgramTokenRows {
         this.primary = primary;
     }
 
-    record Owned(UUID accountId, ProgramTokenView token) {}
+    record OwnedToken(UUID accountId, ProgramTokenView token) {}
 
     void insert(UUID accountId, ProgramTokenView token, ProgramSecret secret) {
         primary.call(c ->
@@ -54,11 +54,11 @@ class ProgramTokenRows {
                         .list(c, ProgramTokenRows::view));
     }
 
-    Optional<Owned> find(ProgramSecret secret, Instant now) {
+    Optional<OwnedToken> find(ProgramSecret secret, Instant now) {
         return primary.call(c ->
                 Sql.of("SELECT * FROM program_token WHERE secret_hash = ?" + VALID)
                         .with(secret.hash(), now)
-                        .first(c, row -> new Owned(Columns.id(row, "account_id"), view(row))));
+                        .first(c, row -> new OwnedToken(Columns.id(row, "account_id"), view(row))));
     }
 
     void markUsed(UUID id, Instant now) {

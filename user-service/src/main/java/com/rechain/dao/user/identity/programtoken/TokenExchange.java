@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.programtoken;
 
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.programtoken.ProgramTokenRows.Owned;
+import com.rechain.dao.user.identity.programtoken.ProgramTokenRows.OwnedToken;
 import com.rechain.dao.user.identity.token.AccessTokens;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -37,7 +37,7 @@ class TokenExchange {
                                 .map(account -> issue(account, owned, now)));
     }
 
-    private ProgramAccessView issue(AccountView account, Owned owned, Instant now) {
+    private ProgramAccessView issue(AccountView account, OwnedToken owned, Instant now) {
         ProgramTokenView token = owned.token();
         String accessToken =
                 accessTokens.issueForProgram(

@@ -17,7 +17,7 @@ import com.rechain.dao.user.identity.link.action.LinkOutcome.Spent;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
+import com.rechain.dao.user.identity.notice.LinkPagePlaceholders;
 import com.rechain.dao.user.identity.oidc.identity.LinkedIdentities;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.identity.password.PasswordHasher;
@@ -52,7 +52,7 @@ public class ResetPasswordAction implements LinkAction {
     private final LoginThrottle throttle;
     private final MailLinks links;
     private final Mails mails;
-    private final AccountPlaceholders words;
+    private final LinkPagePlaceholders words;
     private final SecurityLog log;
 
     ResetPasswordAction(
@@ -66,7 +66,7 @@ public class ResetPasswordAction implements LinkAction {
             LoginThrottle throttle,
             MailLinks links,
             Mails mails,
-            AccountPlaceholders words,
+            LinkPagePlaceholders words,
             SecurityLog log) {
         this.accounts = accounts;
         this.credentials = credentials;

@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.recovery;
 
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.EmailOwnership;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.address.AddressLinks;
+import com.rechain.dao.user.identity.address.EmailOwnershipLinks;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
@@ -12,7 +12,7 @@ import com.rechain.dao.user.identity.link.action.LinkAction;
 import com.rechain.dao.user.identity.link.action.LinkAnswers;
 import com.rechain.dao.user.identity.link.action.LinkOutcome;
 import com.rechain.dao.user.identity.link.action.LinkOutcome.Done;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
+import com.rechain.dao.user.identity.notice.LinkPagePlaceholders;
 import com.rechain.dao.user.identity.oidc.identity.LinkedIdentities;
 import com.rechain.dao.user.identity.programtoken.ProgramTokens;
 import com.rechain.dao.user.identity.secondfactor.FactorChanges;
@@ -38,9 +38,9 @@ public class UndoAddressChangeAction implements LinkAction {
     // Second factors added this long before the change, or later, may be an attacker's.
     private static final Duration SUSPECT_BEFORE = Duration.ofDays(7);
 
-    private final AddressLinks addressLinks;
+    private final EmailOwnershipLinks addressLinks;
     private final AccountService accounts;
-    private final AddressOwnership addresses;
+    private final EmailOwnership addresses;
     private final CredentialService credentials;
     private final LinkedIdentities identities;
     private final SessionService sessions;
@@ -48,13 +48,13 @@ public class UndoAddressChangeAction implements LinkAction {
     private final FactorChanges factors;
     private final PasswordResets resets;
     private final MailLinks links;
-    private final AccountPlaceholders words;
+    private final LinkPagePlaceholders words;
     private final SecurityLog log;
 
     UndoAddressChangeAction(
-            AddressLinks addressLinks,
+            EmailOwnershipLinks addressLinks,
             AccountService accounts,
-            AddressOwnership addresses,
+            EmailOwnership addresses,
             CredentialService credentials,
             LinkedIdentities identities,
             SessionService sessions,
@@ -62,7 +62,7 @@ public class UndoAddressChangeAction implements LinkAction {
             FactorChanges factors,
             PasswordResets resets,
             MailLinks links,
-            AccountPlaceholders words,
+            LinkPagePlaceholders words,
             SecurityLog log) {
         this.addressLinks = addressLinks;
         this.accounts = accounts;

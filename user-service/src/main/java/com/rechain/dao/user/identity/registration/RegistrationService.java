@@ -2,10 +2,10 @@ package com.rechain.dao.user.identity.registration;
 
 import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.EmailOwnership;
 import com.rechain.dao.user.identity.account.NewAccount;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.address.AddressConfirmation;
+import com.rechain.dao.user.identity.address.EmailConfirmationMails;
 import com.rechain.dao.user.identity.credential.CredentialService;
 import com.rechain.dao.user.identity.password.PasswordHash;
 import com.rechain.dao.user.identity.registration.RegistrationOutcome.EmailTaken;
@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class RegistrationService {
     private final AccountService accounts;
-    private final AddressOwnership addresses;
-    private final AddressConfirmation confirmations;
+    private final EmailOwnership addresses;
+    private final EmailConfirmationMails confirmations;
     private final CredentialService credentials;
-    private final Mailboxes mailboxes;
+    private final EmailSpellingCheck mailboxes;
 
     RegistrationService(
             AccountService accounts,
-            AddressOwnership addresses,
-            AddressConfirmation confirmations,
+            EmailOwnership addresses,
+            EmailConfirmationMails confirmations,
             CredentialService credentials,
-            Mailboxes mailboxes) {
+            EmailSpellingCheck mailboxes) {
         this.accounts = accounts;
         this.addresses = addresses;
         this.confirmations = confirmations;

@@ -46,8 +46,8 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     /** The second factors of an account, read from the primary. */
-    public Factors of(UUID accountId) {
-        return rows.of(accountId);
+    public Factors find(UUID accountId) {
+        return rows.count(accountId);
     }
 
     /**
@@ -66,7 +66,7 @@ public class FactorChanges implements AccountClosingStep {
      * @throws HashPoolFullException if too many passwords are waiting to be hashed
      */
     public NewRecoveryCodes prepareRecoveryCodes(UUID accountId) {
-        return rows.of(accountId).recoveryCodesLeft() == 0
+        return rows.count(accountId).recoveryCodesLeft() == 0
                 ? recoveryCodes.make()
                 : NewRecoveryCodes.NONE;
     }
@@ -81,7 +81,7 @@ public class FactorChanges implements AccountClosingStep {
     public List<String> completeAddition(
             UUID accountId, MailNotice notice, NewRecoveryCodes codes) {
         logAndNotify(accountId, notice);
-        if (codes.codes().isEmpty() || rows.of(accountId).recoveryCodesLeft() > 0) {
+        if (codes.codes().isEmpty() || rows.count(accountId).recoveryCodesLeft() > 0) {
             return List.of();
         }
         recoveryCodes.replace(accountId, codes);
@@ -108,7 +108,7 @@ public class FactorChanges implements AccountClosingStep {
         NewRecoveryCodes codes = recoveryCodes.make();
         return QuarkusTransaction.requiringNew()
                 .call(() -> {
-                    if (!rows.lock(accountId) || !rows.of(accountId).areRequired()) {
+                    if (!rows.lock(accountId) || !rows.count(accountId).areRequired()) {
                         return Optional.empty();
                     }
                     recoveryCodes.replace(accountId, codes);
@@ -130,7 +130,7 @@ public class FactorChanges implements AccountClosingStep {
         if (!passkeys.isEmpty() && !methods.canSignInWithout(accountId, passkeys)) {
             return new LastMethod();
         }
-        if (rows.of(accountId).areRequired()) {
+        if (rows.count(accountId).areRequired()) {
             logAndNotify(accountId, MailNotice.SECOND_FACTOR_REMOVED);
         }
         rows.deleteAll(accountId);
@@ -153,7 +153,7 @@ public class FactorChanges implements AccountClosingStep {
     }
 
     private void deleteCodesWithoutFactor(UUID accountId) {
-        if (!rows.of(accountId).areRequired()) {
+        if (!rows.count(accountId).areRequired()) {
             recoveryCodes.deleteAll(accountId);
         }
     }

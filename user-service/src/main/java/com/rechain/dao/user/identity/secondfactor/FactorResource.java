@@ -44,7 +44,7 @@ public class FactorResource {
                     "With a passkey or an authenticator app, signing in by password needs a second factor.")
     @APIResponseSchema(Factors.class)
     public Response show() {
-        return NoStoreResponses.ok(factors.of(caller.require().userId()));
+        return NoStoreResponses.ok(factors.find(caller.require().userId()));
     }
 
     @POST

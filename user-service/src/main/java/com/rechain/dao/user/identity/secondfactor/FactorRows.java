@@ -22,7 +22,7 @@ class FactorRows {
         this.primary = primary;
     }
 
-    Factors of(UUID accountId) {
+    Factors count(UUID accountId) {
         return primary.call(c ->
                 Sql.of(COUNT)
                         .with(accountId, accountId, accountId)

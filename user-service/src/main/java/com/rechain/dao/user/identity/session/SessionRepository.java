@@ -62,7 +62,7 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
         entities.persist(token);
     }
 
-    List<Session> openOf(UUID accountId, Instant now) {
+    List<Session> findOpen(UUID accountId, Instant now) {
         return list(
                 "accountId = ?1 and revokedAt is null and idleExpiresAt > ?2 order by id desc",
                 accountId,
@@ -70,7 +70,7 @@ class SessionRepository implements PanacheRepositoryBase<Session, UUID> {
     }
 
     /** Up to {@code limit} open sessions with ids below {@code before}, newest first. */
-    List<Session> openOf(UUID accountId, Instant now, UUID before, int limit) {
+    List<Session> findOpen(UUID accountId, Instant now, UUID before, int limit) {
         return find(
                         "accountId = ?1 and revokedAt is null and idleExpiresAt > ?2 and id < ?3"
                                 + " order by id desc",

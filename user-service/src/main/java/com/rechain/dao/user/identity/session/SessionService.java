@@ -117,7 +117,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
             UUID accountId, UUID current, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
         List<SessionView> rows =
-                sessions.openOf(accountId, clock.instant(), before, limit + 1).stream()
+                sessions.findOpen(accountId, clock.instant(), before, limit + 1).stream()
                         .map(session -> session.view(current))
                         .toList();
         return Page.of(rows, limit, row -> Cursor.encode(row.id()));
@@ -172,7 +172,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
     public void endAll(UUID accountId, @Nullable UUID kept, EndReason reason) {
         Instant now = clock.instant();
         links.revokeSignInAndBallotLinks(accountId);
-        sessions.openOf(accountId, now).stream()
+        sessions.findOpen(accountId, now).stream()
                 .map(Session::id)
                 .filter(id -> !id.equals(kept))
                 .sorted() // every transaction locks in this order, so that two cannot deadlock
@@ -192,7 +192,7 @@ public class SessionService implements AccountClosingStep, AccountMergeStep {
      */
     @Override
     public void transfer(UUID from, UUID to) {
-        for (Session old : sessions.openOf(from, clock.instant())) {
+        for (Session old : sessions.findOpen(from, clock.instant())) {
             sessions.lock(old.id())
                     .ifPresent(
                             locked -> sessions.replaceWith(locked, locked.copyFor(Ids.next(), to)));

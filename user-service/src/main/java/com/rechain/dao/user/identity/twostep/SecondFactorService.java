@@ -97,7 +97,7 @@ class SecondFactorService {
             }
             return outcome;
         } catch (HashPoolFullException e) {
-            throttle.takeBack(attempt);
+            throttle.rollBack(attempt);
             throw e;
         }
     }
@@ -152,7 +152,7 @@ class SecondFactorService {
     private boolean useRecoveryCode(UUID accountId, RecoveryCodes.Match match) {
         boolean used = recoveryCodes.use(accountId, match);
         if (used) {
-            int left = factors.of(accountId).recoveryCodesLeft();
+            int left = factors.find(accountId).recoveryCodesLeft();
             mails.send(
                     accountId,
                     MailNotice.RECOVERY_CODE_USED,

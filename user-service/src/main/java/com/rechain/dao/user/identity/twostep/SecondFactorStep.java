@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.twostep;
 
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.login.SecondStep;
+import com.rechain.dao.user.identity.login.SecondFactorChallenges;
 import com.rechain.dao.user.identity.passkey.PasskeyChecks;
 import com.rechain.dao.user.identity.passkey.browser.RequestOptions;
 import com.rechain.dao.user.identity.secondfactor.FactorChanges;
@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** Asks for a second factor after the right password, if the account has one. */
 @ApplicationScoped
-class SecondFactorStep implements SecondStep {
+class SecondFactorStep implements SecondFactorChallenges {
     private final FactorChanges factors;
     private final PasskeyChecks passkeys;
     private final SignInTickets tickets;
@@ -28,7 +28,7 @@ class SecondFactorStep implements SecondStep {
 
     @Override
     public Optional<Problem> challengeFor(AccountView account) {
-        Factors accountFactors = factors.of(account.id());
+        Factors accountFactors = factors.find(account.id());
         return accountFactors.areRequired()
                 ? Optional.of(ask(account, accountFactors))
                 : Optional.empty();

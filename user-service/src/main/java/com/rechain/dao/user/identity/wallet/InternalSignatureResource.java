@@ -4,7 +4,7 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.chain.Hex;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -41,7 +41,7 @@ public class InternalSignatureResource {
     public Response check(@NotNull @Valid SignatureRequest request) {
         return switch (contracts.check(
                 request.chainId(),
-                Addresses.require("address", request.address()),
+                ChainAddresses.require("address", request.address()),
                 Hex.bytes(request.hash()),
                 SignatureField.require(request.signature()))) {
             case ContractWallets.Checked checked -> NoStoreResponses.ok(checked);

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.tally.chain.Address;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.login.cookie.KnownDevices;
@@ -40,17 +40,17 @@ public class WalletSignInResource {
     static final String PATH = "/api/v1/auth/wallet";
 
     private final Chains chains;
-    private final SignInMessages messages;
+    private final WalletSignInMessages messages;
     private final WalletSignIns signIns;
-    private final BrowserCookie cookie;
+    private final WalletSignInCookie cookie;
     private final SignedInResponses responses;
     private final KnownDevices devices;
 
     WalletSignInResource(
             Chains chains,
-            SignInMessages messages,
+            WalletSignInMessages messages,
             WalletSignIns signIns,
-            BrowserCookie cookie,
+            WalletSignInCookie cookie,
             SignedInResponses responses,
             KnownDevices devices) {
         this.chains = chains;
@@ -87,7 +87,7 @@ public class WalletSignInResource {
     @Problems("malformed-request: the address is wrong, or this platform does not read the chain")
     public Response challenge(
             @NotNull @Valid WalletChallengeRequest request, @Context HttpHeaders headers) {
-        Address address = Addresses.require("address", request.address());
+        Address address = ChainAddresses.require("address", request.address());
         chains.require(request.chainId(), "chainId");
         String browser = cookie.idOf(headers);
         return Response.ok(new ChallengeView(messages.write(request.chainId(), address, browser)))

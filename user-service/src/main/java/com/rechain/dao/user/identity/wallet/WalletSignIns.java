@@ -16,7 +16,7 @@ import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.identity.session.SignInOutcome;
 import com.rechain.dao.user.identity.session.SignInOutcome.Refused;
 import com.rechain.dao.user.identity.session.SignInOutcome.SignedIn;
-import com.rechain.dao.user.identity.wallet.SignInMessages.Challenge;
+import com.rechain.dao.user.identity.wallet.WalletSignInMessages.Challenge;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Signs wallets in. Key signatures are verified locally, contract signatures on their chain. */
 @ApplicationScoped
 class WalletSignIns {
-    private final SignInMessages messages;
+    private final WalletSignInMessages messages;
     private final ContractWallets contracts;
     private final CostlyRequestThrottle throttle;
     private final WalletAccounts accounts;
@@ -41,7 +41,7 @@ class WalletSignIns {
     private final MeterRegistry metrics;
 
     WalletSignIns(
-            SignInMessages messages,
+            WalletSignInMessages messages,
             ContractWallets contracts,
             CostlyRequestThrottle throttle,
             WalletAccounts accounts,

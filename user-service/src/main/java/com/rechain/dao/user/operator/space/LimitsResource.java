@@ -1,7 +1,7 @@
 package com.rechain.dao.user.operator.space;
 
 import com.rechain.dao.platform.cache.response.EntityTag;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.operator.OperatorAccess;
@@ -84,7 +84,7 @@ public class LimitsResource {
     private static Response ok(LimitsView limits) {
         return Response.ok(limits)
                 .header(HttpHeaders.ETAG, new EntityTag(limits.version()).header())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 }

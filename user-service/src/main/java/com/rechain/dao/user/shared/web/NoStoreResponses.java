@@ -1,6 +1,6 @@
 package com.rechain.dao.user.shared.web;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
@@ -14,6 +14,8 @@ public final class NoStoreResponses {
 
     /** Like {@link #ok}, and also marks the response as {@code private}. */
     public static Response okPrivate(Object body) {
-        return Response.ok(body).header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+        return Response.ok(body)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
+                .build();
     }
 }

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
@@ -64,7 +64,7 @@ public class HolderResource {
             @PathParam("idOrSlug") String idOrSlug, @PathParam("address") String address) {
         SpaceView space = tokenSpace(idOrSlug);
         long chainId = Objects.requireNonNull(space.token()).chainId();
-        return holders.holder(space, Addresses.require("address", address, chainId))
+        return holders.holder(space, ChainAddresses.require("address", address, chainId))
                 .map(holder -> Response.ok(holder).build())
                 .orElseGet(() ->
                         ProblemResponses.of(

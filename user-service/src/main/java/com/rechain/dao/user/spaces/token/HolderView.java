@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.token;
 
-import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.chain.BlockView;
+import com.rechain.dao.user.chain.ChainAddresses;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** A wallet address in the newest balance snapshot of a space's ERC-20 token. */
 @Schema(name = "SpaceHolder")
 record HolderView(
-        @Schema(examples = Addresses.EXAMPLE) String address,
+        @Schema(examples = ChainAddresses.EXAMPLE) String address,
         @Schema(description = "The id of its account, which need not exist") UUID userId,
         @Schema(
                         examples = "250",

@@ -3,8 +3,8 @@ package com.rechain.dao.user.spaces.token;
 import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.chain.token.Holding;
 import com.rechain.dao.user.chain.BlockView;
-import com.rechain.dao.user.chain.listing.Listing;
-import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.chain.listing.TokenHolderListing;
+import com.rechain.dao.user.chain.listing.TokenHolderListings;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.governance.settings.SettingsReads;
@@ -23,17 +23,20 @@ import java.util.UUID;
 @ApplicationScoped
 class SpaceHolders implements VotingPower, ElectorateSizes, ForTokenSpaces {
     private final SettingsReads settings;
-    private final Listings listings;
+    private final TokenHolderListings listings;
     private final ElectorateSizeReads memberCounts;
 
-    SpaceHolders(SettingsReads settings, Listings listings, ElectorateSizeReads memberCounts) {
+    SpaceHolders(
+            SettingsReads settings,
+            TokenHolderListings listings,
+            ElectorateSizeReads memberCounts) {
         this.settings = settings;
         this.listings = listings;
         this.memberCounts = memberCounts;
     }
 
     /** The holders under the current settings; empty until the first balance snapshot. */
-    Optional<Listing> listing(SpaceView space) {
+    Optional<TokenHolderListing> listing(SpaceView space) {
         return Optional.ofNullable(settings.latest(space.id()).settings().token())
                 .flatMap(token -> listings.newest(token.rule()));
     }
@@ -41,7 +44,8 @@ class SpaceHolders implements VotingPower, ElectorateSizes, ForTokenSpaces {
     @Override
     public ElectorateSizeView size(SpaceView space) {
         ElectorateSizeView members = memberCounts.size(space);
-        Listing.Totals listed = listing(space).map(listings::totals).orElse(Listing.Totals.NONE);
+        TokenHolderListing.Totals listed =
+                listing(space).map(listings::totals).orElse(TokenHolderListing.Totals.NONE);
         boolean weightsDiffer = !listed.least().equals(listed.most());
         return new ElectorateSizeView(
                 members.members(), listed.holders(), members.invitees(), 0, weightsDiffer);
@@ -70,8 +74,8 @@ class SpaceHolders implements VotingPower, ElectorateSizes, ForTokenSpaces {
                 .toList();
     }
 
-    private static HolderView view(Listing listing, Holding holding) {
-        Listing.Entry entry = listing.entry(holding);
+    private static HolderView view(TokenHolderListing listing, Holding holding) {
+        TokenHolderListing.Entry entry = listing.entry(holding);
         return new HolderView(
                 entry.address(),
                 entry.userId(),

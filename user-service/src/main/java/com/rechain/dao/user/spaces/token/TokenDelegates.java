@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.token;
 
-import com.rechain.dao.user.chain.listing.Listing;
-import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.chain.listing.TokenHolderListing;
+import com.rechain.dao.user.chain.listing.TokenHolderListings;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.voting.delegation.ranking.DelegateView;
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class TokenDelegates implements Delegates, ForTokenSpaces {
     private final SpaceHolders holders;
-    private final Listings listings;
+    private final TokenHolderListings listings;
     private final AccountReads accounts;
 
-    TokenDelegates(SpaceHolders holders, Listings listings, AccountReads accounts) {
+    TokenDelegates(SpaceHolders holders, TokenHolderListings listings, AccountReads accounts) {
         this.holders = holders;
         this.listings = listings;
         this.accounts = accounts;
@@ -36,32 +36,38 @@ class TokenDelegates implements Delegates, ForTokenSpaces {
     }
 
     @Override
-    public DelegateView one(SpaceView space, UUID accountId) {
+    public DelegateView find(SpaceView space, UUID accountId) {
         return holders.listing(space)
                 .map(listing -> holder(listing, accountId))
                 .orElseGet(() -> DelegateView.ofMember(accountId, 0, "0"));
     }
 
-    private List<DelegateView> topHolders(Listing listing, int limit) {
-        List<Listing.DelegateSum> top = listings.ranking(listing).stream().limit(limit).toList();
+    private List<DelegateView> topHolders(TokenHolderListing listing, int limit) {
+        List<TokenHolderListing.DelegateSum> top =
+                listings.ranking(listing).stream().limit(limit).toList();
         if (top.isEmpty()) {
             return List.of();
         }
         Map<UUID, BigInteger> own =
                 listings
-                        .entries(listing, top.stream().map(Listing.DelegateSum::userId).toList())
+                        .entries(
+                                listing,
+                                top.stream().map(TokenHolderListing.DelegateSum::userId).toList())
                         .stream()
-                        .collect(Collectors.toMap(Listing.Entry::userId, Listing.Entry::weight));
+                        .collect(
+                                Collectors.toMap(
+                                        TokenHolderListing.Entry::userId,
+                                        TokenHolderListing.Entry::weight));
         return top.stream()
                 .map(one -> view(one, own.getOrDefault(one.userId(), BigInteger.ZERO), null))
                 .toList();
     }
 
-    private DelegateView holder(Listing listing, UUID accountId) {
-        Optional<Listing.Entry> entry =
+    private DelegateView holder(TokenHolderListing listing, UUID accountId) {
+        Optional<TokenHolderListing.Entry> entry =
                 listings.entries(listing, List.of(accountId)).stream().findFirst();
-        BigInteger own = entry.map(Listing.Entry::weight).orElse(BigInteger.ZERO);
-        String address = entry.map(Listing.Entry::address).orElse(null);
+        BigInteger own = entry.map(TokenHolderListing.Entry::weight).orElse(BigInteger.ZERO);
+        String address = entry.map(TokenHolderListing.Entry::address).orElse(null);
         String statement = accounts.statement(accountId).orElse(null);
         return listings.delegate(listing, accountId)
                 .map(delegate -> view(delegate, own, statement))
@@ -70,7 +76,7 @@ class TokenDelegates implements Delegates, ForTokenSpaces {
     }
 
     private static DelegateView view(
-            Listing.DelegateSum delegate, BigInteger own, @Nullable String statement) {
+            TokenHolderListing.DelegateSum delegate, BigInteger own, @Nullable String statement) {
         return new DelegateView(
                 delegate.userId(),
                 delegate.delegators(),

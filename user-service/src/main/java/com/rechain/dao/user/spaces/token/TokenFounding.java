@@ -5,16 +5,16 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.user.chain.Addresses;
 import com.rechain.dao.user.chain.Chain;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.chain.tracking.TokenService;
 import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.founding.CreateSpaceRequest;
-import com.rechain.dao.user.spaces.core.space.founding.Founding;
 import com.rechain.dao.user.spaces.core.space.founding.NewSpace;
+import com.rechain.dao.user.spaces.core.space.founding.SpaceFounding;
 import com.rechain.dao.user.spaces.core.space.founding.TokenRequest;
 import com.rechain.dao.user.spaces.core.space.lookup.Visibility;
 import com.rechain.dao.user.spaces.core.template.Joining;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 
 /** Looks up the ERC-20 token of a new space, and derives the values of the space from it. */
 @ApplicationScoped
-class TokenFounding implements Founding, ForTokenSpaces {
+class TokenFounding implements SpaceFounding, ForTokenSpaces {
     private static final String BURN_ADDRESS = "0x000000000000000000000000000000000000dead";
 
     private final Chains chains;
@@ -62,7 +62,7 @@ class TokenFounding implements Founding, ForTokenSpaces {
         Token token =
                 tokens.track(
                         chain,
-                        Addresses.require("token.contract", wanted.contract(), chain.id()),
+                        ChainAddresses.require("token.contract", wanted.contract(), chain.id()),
                         founder,
                         "token.contract");
         return () -> withToken(space, wanted, token, chain.leadSeconds());
@@ -115,7 +115,7 @@ class TokenFounding implements Founding, ForTokenSpaces {
                 wanted.minimum() == null ? BigInteger.ZERO : new BigInteger(wanted.minimum()),
                 IntStream.range(0, addresses.size())
                         .mapToObj(i ->
-                                Addresses.require(
+                                ChainAddresses.require(
                                                 "token.excluded[" + i + "]",
                                                 addresses.get(i),
                                                 wanted.chainId())

@@ -7,8 +7,8 @@ import com.rechain.dao.tally.chain.WalletId;
 import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.user.chain.Chains;
-import com.rechain.dao.user.chain.listing.Listing;
-import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.chain.listing.TokenHolderListing;
+import com.rechain.dao.user.chain.listing.TokenHolderListings;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenDelegation;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class TokenPublishing implements PublishingWeights, ForTokenSpaces {
     private final Chains chains;
-    private final Listings listings;
+    private final TokenHolderListings listings;
     private final Primary primary;
     private final AccountService accounts;
     private final TokenService tokens;
@@ -41,7 +41,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
 
     TokenPublishing(
             Chains chains,
-            Listings listings,
+            TokenHolderListings listings,
             Primary primary,
             AccountService accounts,
             TokenService tokens,
@@ -74,7 +74,7 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
      * delegations, so this requests one if a wallet has less than {@code needed}.
      */
     private Weight weight(TokenRule rule, UUID accountId, BigInteger needed) {
-        Listing listing = listings.newestFromPrimary(rule).orElse(null);
+        TokenHolderListing listing = listings.newestFromPrimary(rule).orElse(null);
         if (listing == null) {
             return Weight.ZERO;
         }
@@ -105,9 +105,9 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
         if (!isSecret && !isSecretByDefault) {
             return null;
         }
-        Optional<Listing.Totals> totals =
+        Optional<TokenHolderListing.Totals> totals =
                 listings.newestFromPrimary(rule(space)).map(listings::totals);
-        return totals.orElse(Listing.Totals.NONE).weight().toString();
+        return totals.orElse(TokenHolderListing.Totals.NONE).weight().toString();
     }
 
     @Override
@@ -125,9 +125,9 @@ class TokenPublishing implements PublishingWeights, ForTokenSpaces {
             return TokenDelegation.UNSUPPORTED
                     + " Turn delegation off in the settings of the space.";
         }
-        Listing listing =
+        TokenHolderListing listing =
                 primary.call(c -> ReadingRows.newest(c, token.id()))
-                        .map(reading -> Listing.of(reading, rule))
+                        .map(reading -> TokenHolderListing.of(reading, rule))
                         .orElse(null);
         if (listing == null || token.deployment() == null) {
             return "The holders of the token are still being found. The page of the space shows the progress.";

@@ -7,8 +7,8 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.user.chain.listing.Listing;
-import com.rechain.dao.user.chain.listing.Listings;
+import com.rechain.dao.user.chain.listing.TokenHolderListing;
+import com.rechain.dao.user.chain.listing.TokenHolderListings;
 import com.rechain.dao.user.chain.token.TokenRows;
 import com.rechain.dao.user.spaces.core.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.governance.settings.content.Settings;
@@ -29,10 +29,10 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
     // Not 0, as anyone can join with a new wallet and each vote costs RPC calls.
     private static final String DEFAULT_THRESHOLD = "1";
 
-    private final Listings listings;
+    private final TokenHolderListings listings;
     private final Primary primary;
 
-    TokenSettingsPolicy(Listings listings, Primary primary) {
+    TokenSettingsPolicy(TokenHolderListings listings, Primary primary) {
         this.listings = listings;
         this.primary = primary;
     }
@@ -71,7 +71,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
         if (before.equals(after)) {
             return Optional.empty();
         }
-        return after.faultAfter(before)
+        return after.firstErrorReplacing(before)
                 .map(PlatformProblem::malformed)
                 .or(() ->
                         primary.call(c -> TokenRows.find(c, before.rule()))
@@ -101,7 +101,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
      * can still correct them.
      */
     private Optional<String> lockout(TokenRule rule, boolean onlyByProposal) {
-        Listing listing = listings.newestFromPrimary(rule).orElse(null);
+        TokenHolderListing listing = listings.newestFromPrimary(rule).orElse(null);
         if (listing == null) {
             return onlyByProposal
                     ? Optional.of("Wait until the holders of the token are found.")
@@ -128,7 +128,7 @@ class TokenSettingsPolicy implements SettingsPolicy, ForTokenSpaces {
         return largest.compareTo(new BigInteger(settings.proposing().threshold())) >= 0;
     }
 
-    private BigInteger maxWeight(Listing listing) {
+    private BigInteger maxWeight(TokenHolderListing listing) {
         return listings.ranking(listing).stream()
                 .limit(1)
                 .map(first -> first.received().add(listings.weight(listing, first.userId())))

@@ -46,7 +46,7 @@ class VoteReadingIT {
 
     private final LocalChain chain = SharedChain.get();
 
-    @Inject Listings listings;
+    @Inject TokenHolderListings listings;
     @Inject Primary primary;
     @Inject ReplicaReads reads;
 
@@ -167,7 +167,7 @@ class VoteReadingIT {
                                                 start))
                                 .orElseThrow()
                                 .progress()
-                                .holders())
+                                .holderCount())
                 .isBetween(1_999L, 2_000L);
         SharedChain.provider(0).reset();
         List<JsonNode> entries =
@@ -196,14 +196,14 @@ class VoteReadingIT {
         UUID token = primary.call(c -> TokenRows.find(c, api.rule())).orElseThrow().id();
         // Storing a million rows would take too long, so only their count is set.
         QuarkusMock.installMockForType(
-                new Listings(primary, reads) {
+                new TokenHolderListings(primary, reads) {
                     @Override
-                    public Listing.Totals totals(Listing listing) {
-                        return new Listing.Totals(
+                    public TokenHolderListing.Totals totals(TokenHolderListing listing) {
+                        return new TokenHolderListing.Totals(
                                 listing.holders(), BigInteger.TEN, BigInteger.ONE, BigInteger.ONE);
                     }
                 },
-                Listings.class);
+                TokenHolderListings.class);
         String count = "UPDATE token_reading SET holders = ? WHERE token_id = ?";
 
         primary.call(Sql.of(count).with(1_000_000, token)::update);
@@ -248,9 +248,10 @@ class VoteReadingIT {
                         TokenRule.Delegation.TOKEN,
                         0);
         List<JsonNode> entries = TokenApi.electorate(rule, start, 7);
-        Listing stored = listings.newestFromPrimary(rule).orElseThrow();
+        TokenHolderListing stored = listings.newestFromPrimary(rule).orElseThrow();
         // A reading of this size is added up in many ranges.
-        Listing large = new Listing(stored.readingId(), stored.block(), 1_200_000, rule);
+        TokenHolderListing large =
+                new TokenHolderListing(stored.readingId(), stored.block(), 1_200_000, rule);
         Map<String, Integer> received =
                 entries.stream()
                         .filter(entry -> entry.hasNonNull("delegate"))
@@ -264,7 +265,7 @@ class VoteReadingIT {
         assertThat(listings.totals(large))
                 .isEqualTo(listings.totals(stored))
                 .isEqualTo(
-                        new Listing.Totals(
+                        new TokenHolderListing.Totals(
                                 33,
                                 BigInteger.valueOf(
                                         entries.stream()

@@ -15,15 +15,15 @@ import com.rechain.dao.test.chain.SharedChain;
 import com.rechain.dao.user.chain.Chains;
 import com.rechain.dao.user.chain.NodeBudget;
 import com.rechain.dao.user.chain.TestChains;
-import com.rechain.dao.user.chain.reading.Progress;
-import com.rechain.dao.user.chain.reading.Reading;
+import com.rechain.dao.user.chain.reading.BalanceReading;
+import com.rechain.dao.user.chain.reading.BalanceReadingProgress;
 import com.rechain.dao.user.chain.reading.ReadingLease;
 import com.rechain.dao.user.chain.reading.ReadingQueue;
 import com.rechain.dao.user.chain.reading.ReadingRows;
 import com.rechain.dao.user.chain.reading.WaitingFor;
+import com.rechain.dao.user.chain.token.SpacesOfToken;
 import com.rechain.dao.user.chain.token.Token;
 import com.rechain.dao.user.chain.token.TokenRows;
-import com.rechain.dao.user.chain.token.TokenUse;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.TokenApi;
 import io.quarkus.test.junit.QuarkusMock;
@@ -47,7 +47,7 @@ class ReadingTurnsIT {
     private static final String ADA = address(1);
 
     @Inject Primary primary;
-    @Inject TokenUse use;
+    @Inject SpacesOfToken use;
     @Inject Chains configured;
     @Inject ReadingMetrics metrics;
     @Inject DueWork work;
@@ -102,7 +102,7 @@ class ReadingTurnsIT {
     @Test
     void votesAreReadWhileAllWorkersOfScansAreBusy() {
         TokenApi api = TokenApi.minted(Map.of(ADA, 1));
-        List<Reading> scans =
+        List<BalanceReading> scans =
                 List.of(daily(ready(api)), daily(ready(TokenApi.minted(Map.of(ADA, 1)))));
         Semaphore gate = new Semaphore(0);
         QuarkusMock.installMockForType(
@@ -119,7 +119,7 @@ class ReadingTurnsIT {
         try {
             scans.forEach(
                     scan -> primary.call(c -> ReadingQueue.expedite(c, scan.id(), Instant.EPOCH)));
-            scheduler.wake(Reading.Kind.DAILY);
+            scheduler.wake(BalanceReading.Kind.DAILY);
             until(gate::getQueueLength, blocked -> blocked == 2);
 
             assertThat(api.weights(TokenApi.voteStart())).containsOnlyKeys(ADA);
@@ -130,7 +130,8 @@ class ReadingTurnsIT {
 
     @Test
     void aWorkerWhoseLeaseWasTakenOverWritesNothing() {
-        Reading vote = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
+        BalanceReading vote =
+                parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
         ReadingLease lost = claim(vote).orElseThrow();
         assertThat(claim(vote)).isEmpty();
         ReadingLease held = claim(stored(vote)).orElseThrow();
@@ -144,31 +145,33 @@ class ReadingTurnsIT {
                 .containsExactly(false, true);
 
         worker.run(held);
-        assertThat(stored(vote).result().holders()).isOne();
+        assertThat(stored(vote).result().holderCount()).isOne();
     }
 
     @Test
     void aReadingStartsAgainIfItsBlockWasReplaced() {
-        Reading vote = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
+        BalanceReading vote =
+                parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), TokenApi.voteStart(), 0);
         ReadingLease lease = claim(vote).orElseThrow();
         Block forked = new Block(1, "0x" + "f".repeat(64), Instant.EPOCH);
         primary.call(c ->
-                lease.save(c, Progress.begin(forked, 1, 0), WaitingFor.HOLDERS)
+                lease.save(c, BalanceReadingProgress.begin(forked, 1, 0), WaitingFor.HOLDERS)
                         && lease.release(c, vote.dueAt(), WaitingFor.NODES, 1, "Unknown block."));
 
         assertThat(
                         afterTurn(stored(vote), TestChains.anvilAs(LocalChain.ID), Duration.ZERO)
                                 .result()
-                                .holders())
+                                .holderCount())
                 .isOne();
     }
 
     @Test
     void aDailyReadingLeavesABlockWhoseStateIsGone() {
-        Reading daily = daily(ready(TokenApi.minted(Map.of(ADA, 1))));
+        BalanceReading daily = daily(ready(TokenApi.minted(Map.of(ADA, 1))));
         LocalChain.Block old = SharedChain.get().finalized();
-        Progress scanned =
-                Progress.begin(new Block(old.number(), old.hash(), old.time()), old.number(), 0);
+        BalanceReadingProgress scanned =
+                BalanceReadingProgress.begin(
+                        new Block(old.number(), old.hash(), old.time()), old.number(), 0);
         ReadingLease lease = claim(daily).orElseThrow();
         primary.call(c ->
                 lease.save(c, scanned, WaitingFor.HOLDERS)
@@ -179,7 +182,7 @@ class ReadingTurnsIT {
         assertThat(
                         afterTurn(stored(daily), TestChains.anvilAs(LocalChain.ID), Duration.ZERO)
                                 .result()
-                                .holders())
+                                .holderCount())
                 .isOne();
     }
 
@@ -203,9 +206,9 @@ class ReadingTurnsIT {
     @Test
     void theManyVotesOfOneTokenDoNotAllComeFirst() {
         Token busy = ready(TokenApi.minted(Map.of(ADA, 1)));
-        Reading first = parkedVote(busy, Instant.EPOCH, 0);
-        Reading second = parkedVote(busy, Instant.EPOCH.plusSeconds(1), 1);
-        Reading other = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), Instant.EPOCH, 2);
+        BalanceReading first = parkedVote(busy, Instant.EPOCH, 0);
+        BalanceReading second = parkedVote(busy, Instant.EPOCH.plusSeconds(1), 1);
+        BalanceReading other = parkedVote(ready(TokenApi.minted(Map.of(ADA, 1))), Instant.EPOCH, 2);
 
         primary.call(c -> ReadingQueue.claim(c, first, other.dueAt().plusSeconds(1)));
 
@@ -217,26 +220,26 @@ class ReadingTurnsIT {
         return primary.call(c -> TokenRows.find(c, api.rule())).orElseThrow();
     }
 
-    private Reading daily(Token token) {
+    private BalanceReading daily(Token token) {
         return primary.call(c -> ReadingRows.pendingDaily(c, token.id())).orElseThrow();
     }
 
     /** A vote's reading that is due tomorrow, so the scheduler leaves it to the test. */
-    private Reading parkedVote(Token token, Instant readAt, int position) {
+    private BalanceReading parkedVote(Token token, Instant readAt, int position) {
         Instant due = Instant.now().plus(Duration.ofDays(1)).plusSeconds(position);
         primary.call(c -> ReadingRows.addForVote(c, token.id(), readAt, due, due));
         return primary.call(c -> ReadingRows.forVote(c, token.id(), readAt)).orElseThrow();
     }
 
-    private Optional<ReadingLease> claim(Reading reading) {
+    private Optional<ReadingLease> claim(BalanceReading reading) {
         return primary.call(c -> ReadingQueue.claim(c, reading, reading.dueAt()));
     }
 
-    private Reading stored(Reading reading) {
+    private BalanceReading stored(BalanceReading reading) {
         return primary.call(c -> ReadingRows.find(c, reading.id())).orElseThrow();
     }
 
-    private Reading afterTurn(Reading reading, Chains chains, Duration later) {
+    private BalanceReading afterTurn(BalanceReading reading, Chains chains, Duration later) {
         worker(chains, later).run(claim(reading).orElseThrow());
         return stored(reading);
     }

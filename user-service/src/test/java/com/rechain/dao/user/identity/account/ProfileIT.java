@@ -46,7 +46,7 @@ class ProfileIT {
     @Test
     void aNewAccountIsFoundEvenIfTheReplicaIsBehind() {
         Instant now = Instant.now();
-        Awaitility.await().until(() -> monitor.state().shows(now));
+        Awaitility.await().until(() -> monitor.state().hasAppliedUpTo(now));
         try (PausedReplica _ = new PausedReplica(backing)) {
             Person ada = Person.create();
 

@@ -14,15 +14,15 @@ class LinkTokensTest {
     void theTokenOfALinkIsAlwaysTheSameAndLeadsBackToIt() {
         UUID id = Ids.next();
 
-        String token = TOKENS.of(id);
+        String token = TOKENS.tokenFor(id);
 
-        assertThat(token).matches("[A-Za-z0-9_-]{43}").isEqualTo(tokens("a secret").of(id));
+        assertThat(token).matches("[A-Za-z0-9_-]{43}").isEqualTo(tokens("a secret").tokenFor(id));
         assertThat(TOKENS.read(token)).contains(id);
     }
 
     @Test
     void aTokenWithAnyOtherCharacterIsRefused() {
-        String token = TOKENS.of(Ids.next());
+        String token = TOKENS.tokenFor(Ids.next());
 
         for (int i = 0; i < token.length(); i++) {
             char other = token.charAt(i) == 'A' ? 'B' : 'A';
@@ -35,12 +35,14 @@ class LinkTokensTest {
 
     @Test
     void tokensOfAnotherSecretAreRefused() {
-        String token = TOKENS.of(Ids.next());
+        String token = TOKENS.tokenFor(Ids.next());
 
         assertThat(tokens("another secret").read(token)).isEmpty();
         // Without any secret, the key is random.
         LinkTokens random = new LinkTokens(Optional::empty, Optional::empty);
-        assertThat(new LinkTokens(Optional::empty, Optional::empty).read(random.of(Ids.next())))
+        assertThat(
+                        new LinkTokens(Optional::empty, Optional::empty)
+                                .read(random.tokenFor(Ids.next())))
                 .isEmpty();
     }
 
@@ -48,7 +50,7 @@ class LinkTokensTest {
     void withoutASecretOfItsOwnTheInternalOneIsUsed() {
         UUID id = Ids.next();
 
-        String token = new LinkTokens(Optional::empty, () -> Optional.of("internal")).of(id);
+        String token = new LinkTokens(Optional::empty, () -> Optional.of("internal")).tokenFor(id);
 
         assertThat(
                         new LinkTokens(() -> Optional.of(" "), () -> Optional.of("internal"))

@@ -167,7 +167,7 @@ class ArchiveIT {
     @Test
     void withoutOneServiceThereIsNoArchive() {
         Person ada = Person.create();
-        voting.goAway();
+        voting.startOutage();
 
         ada.asks()
                 .get(DATA)
@@ -176,7 +176,7 @@ class ArchiveIT {
                 .body("code", equalTo("unavailable"))
                 .header("Retry-After", notNullValue());
 
-        voting.comeBack();
+        voting.clearFaults();
         ada.asks().get(DATA).then().statusCode(200);
     }
 
@@ -191,7 +191,7 @@ class ArchiveIT {
     @Test
     void aPartThatBreaksOffBreaksTheDownload() {
         Person ada = Person.create();
-        voting.breakOff();
+        voting.truncateResponses();
         HttpRequest request =
                 HttpRequest.newBuilder(address.resolve(DATA))
                         .header("Authorization", "Bearer " + ada.accessToken())

@@ -26,7 +26,7 @@ class ArchiveReadmeTest {
                     .as("%s", language)
                     .contains("@ada", "2026-12-24T18:00:00Z", "account.json")
                     .doesNotContain("{");
-            for (RemotePart part : RemotePart.values()) {
+            for (RemoteDataFile part : RemoteDataFile.values()) {
                 assertThat(text).as("%s", language).contains(part.file());
             }
         }

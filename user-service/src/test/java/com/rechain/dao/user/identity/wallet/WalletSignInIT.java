@@ -13,7 +13,7 @@ import com.rechain.dao.tally.chain.WalletId;
 import com.rechain.dao.test.fake.MovableClock;
 import com.rechain.dao.user.identity.secondfactor.proof.OneTimeTokens;
 import com.rechain.dao.user.shared.web.ExampleAccounts;
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import com.rechain.dao.user.support.Parallel;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.signin.WalletVisit;
@@ -73,7 +73,7 @@ class WalletSignInIT {
         Clock fixed = Clock.fixed(Instant.parse("2030-01-02T03:04:00.5Z"), ZoneOffset.UTC);
 
         String message =
-                new SignInMessages(tokens, new PublicAddress(url), fixed)
+                new WalletSignInMessages(tokens, new PlatformUrl(url), fixed)
                         .write(100, Address.of(ExampleAccounts.WALLET), "browser");
 
         assertThat(message.replaceFirst("[0-9a-f]{80}", "N").split("\n", -1))

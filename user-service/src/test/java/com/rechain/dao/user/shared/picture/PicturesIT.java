@@ -12,7 +12,7 @@ import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.platform.file.FileKey;
 import com.rechain.dao.test.contract.EventContract;
 import com.rechain.dao.test.event.KafkaProbe;
-import com.rechain.dao.test.fake.SampleKeys;
+import com.rechain.dao.test.fake.SampleFileKeys;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -31,8 +31,8 @@ class PicturesIT {
 
     BackingServices backing;
 
-    private final FileKey picture = SampleKeys.picture();
-    private final FileKey other = SampleKeys.picture();
+    private final FileKey picture = SampleFileKeys.picture();
+    private final FileKey other = SampleFileKeys.picture();
 
     @Test
     void everyoneSeesThePictureOfAPerson() {
@@ -74,7 +74,7 @@ class PicturesIT {
         Person ada = Person.create();
 
         for (Object wrong :
-                List.of(SampleKeys.document().toString(), "https://example.org/ada.jpeg", 7)) {
+                List.of(SampleFileKeys.document().toString(), "https://example.org/ada.jpeg", 7)) {
             changes(ada, Map.of("avatar", wrong))
                     .statusCode(400)
                     .body("code", equalTo("malformed-request"))

@@ -93,7 +93,7 @@ class MeetingLinkIT {
     void aTokenIsRenewedWhileProposalServiceIsDown() {
         String token = mailed(owner.id());
         open(token).then().statusCode(200);
-        proposals.goAway();
+        proposals.startOutage();
 
         open(token).then().statusCode(200);
     }

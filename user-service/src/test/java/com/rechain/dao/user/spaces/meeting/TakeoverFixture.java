@@ -8,7 +8,7 @@ import static org.hamcrest.Matchers.hasSize;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.test.fake.FakeProposalService;
-import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.MembershipsByEmail;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.spaces.members.invitation.answer.InvitationAnswers;
 import com.rechain.dao.user.support.InternalApi;
@@ -28,7 +28,7 @@ abstract class TakeoverFixture {
     FakeProposalService proposals;
     @Inject Mailbox mailbox;
     @Inject Primary primary;
-    @Inject ProvedAddresses proved;
+    @Inject MembershipsByEmail proved;
     @Inject InvitationAnswers answers;
 
     final InternalApi internal = new InternalApi();

@@ -53,7 +53,8 @@ class HolderProfileIT {
         change("displayName", "Core team").statusCode(200);
 
         get("/members?q=Core").body("items.displayName", contains("Core team"));
-        assertThat(contacts.of(List.of(holder.id())).getFirst().walletAddress()).isEqualTo(wallet);
+        assertThat(contacts.findActive(List.of(holder.id())).getFirst().walletAddress())
+                .isEqualTo(wallet);
         assertThat(fresh(owner.asks()).get("/api/v1/spaces/{id}/members/export", space).asString())
                 .contains(",wallet\r\n", ",Core team,", "," + wallet + "\r\n");
 

@@ -2,10 +2,10 @@ package com.rechain.dao.voting.box.access;
 
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
 import com.rechain.dao.voting.box.space.SpaceVisibility;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 @ApplicationScoped
 public class BoxAccess {
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final SpaceVisibility visibility;
     private final ElectorateReads electorate;
     private final Memberships members;
     private final CurrentCaller caller;
 
     BoxAccess(
-            Boxes boxes,
+            BallotBoxes boxes,
             SpaceVisibility visibility,
             ElectorateReads electorate,
             Memberships members,
@@ -62,8 +62,8 @@ public class BoxAccess {
      * The box, if cached data alone shows that this user may see it. If the result is empty, call
      * {@link #find}. Never blocks.
      */
-    public Optional<Box> known(UUID proposalId, @Nullable UUID userId) {
-        return boxes.known(proposalId)
+    public Optional<Box> findInMemory(UUID proposalId, @Nullable UUID userId) {
+        return boxes.findInMemory(proposalId)
                 .filter(box ->
                         visibility.isKnownPublic(box.spaceId())
                                 || (userId != null
@@ -74,7 +74,9 @@ public class BoxAccess {
      * The Cache-Control header for responses about a box: those of private spaces are never cached.
      */
     public String cacheControl(Box box) {
-        return visibility.isPrivate(box.spaceId()) ? Caching.NO_STORE : Caching.FOR_EVERYONE;
+        return visibility.isPrivate(box.spaceId())
+                ? CacheControlValues.NO_STORE
+                : CacheControlValues.FOR_EVERYONE;
     }
 
     /**

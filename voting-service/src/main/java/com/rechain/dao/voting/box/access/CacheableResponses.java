@@ -23,7 +23,7 @@ public class CacheableResponses {
         this.responses = responses;
     }
 
-    public Response of(Box box, PreparedResponse answer, @Nullable String ifNoneMatch) {
+    public Response respond(Box box, PreparedResponse answer, @Nullable String ifNoneMatch) {
         return visibility.isPrivate(box.spaceId())
                 ? responses.uncached(answer, ifNoneMatch).build()
                 : responses.shared(answer, ifNoneMatch, tags(box)).build();

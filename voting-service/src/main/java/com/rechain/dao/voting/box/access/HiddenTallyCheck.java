@@ -2,10 +2,10 @@ package com.rechain.dao.voting.box.access;
 
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -15,18 +15,18 @@ import java.util.Optional;
 /** Checks whether the choices and scores of a vote are hidden at the moment. */
 @ApplicationScoped
 public class HiddenTallyCheck {
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final Clock clock;
 
-    HiddenTallyCheck(Boxes boxes, Clock clock) {
+    HiddenTallyCheck(BallotBoxes boxes, Clock clock) {
         this.boxes = boxes;
         this.clock = clock;
     }
 
-    /** The error if {@code what}, such as "tally", is hidden; empty if it may be shown. */
-    public Optional<Problem> refusal(Box box, String what) {
+    /** The error if {@code hiddenPart}, such as "tally", is hidden; empty if it may be shown. */
+    public Optional<Problem> refusal(Box box, String hiddenPart) {
         return box.hidesUntilClose()
-                ? refusal(box, boxes.status(box.proposalId()), clock.instant(), what)
+                ? refusal(box, boxes.status(box.proposalId()), clock.instant(), hiddenPart)
                 : Optional.empty();
     }
 
@@ -34,7 +34,7 @@ public class HiddenTallyCheck {
      * Like the method above, with the status in {@code row}: empty if the box is not stored yet.
      */
     public static Optional<Problem> refusal(
-            Box box, Optional<BoxStatus> row, Instant now, String what) {
+            Box box, Optional<BoxStatus> row, Instant now, String hiddenPart) {
         if (!box.hidesUntilClose()) {
             return Optional.empty();
         }
@@ -47,7 +47,8 @@ public class HiddenTallyCheck {
         return row.filter(BoxStatus::isUnsealed).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        VotingProblem.RESULT_SEALED.with(reason(box, row, now).formatted(what)));
+                        VotingProblem.RESULT_SEALED.with(
+                                reason(box, row, now).formatted(hiddenPart)));
     }
 
     /**

@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.box.access;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 
@@ -9,6 +9,8 @@ public final class UncachedResponses {
     private UncachedResponses() {}
 
     public static Response ok(Object view) {
-        return Response.ok(view).header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+        return Response.ok(view)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
+                .build();
     }
 }

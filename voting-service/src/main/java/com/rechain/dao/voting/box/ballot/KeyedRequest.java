@@ -10,9 +10,9 @@ import java.util.UUID;
 public record KeyedRequest(UUID proposalId, UUID voterId, String key, String requestHash) {
 
     /** An idempotency key is unique within its proposal and voter. */
-    public record Slot(UUID proposalId, UUID voterId, String key) {}
+    public record ScopedKey(UUID proposalId, UUID voterId, String key) {}
 
-    public Slot slot() {
-        return new Slot(proposalId, voterId, key);
+    public ScopedKey scopedKey() {
+        return new ScopedKey(proposalId, voterId, key);
     }
 }

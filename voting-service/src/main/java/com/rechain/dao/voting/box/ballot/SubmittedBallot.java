@@ -126,7 +126,7 @@ public record SubmittedBallot(
     }
 
     /** The same ballot, with an event that belongs to the trace of {@code step}. */
-    public SubmittedBallot within(TraceStep step) {
+    public SubmittedBallot inTraceOf(TraceStep step) {
         return step.trace().map(TraceContext::traceparent).map(this::withTraceparent).orElse(this);
     }
 

@@ -62,7 +62,7 @@ public final class TallyRows {
                 tally,
                 connection,
                 Sql.of(COUNTERS).with(box.proposalId()),
-                counter -> ofCounter(box, counter));
+                counter -> choiceOfCounter(box, counter));
         return tally;
     }
 
@@ -119,7 +119,7 @@ public final class TallyRows {
 
     /** Adds the change of a counter to a tally. */
     public static void add(Tally tally, Box box, String counter, Count change) {
-        tally.add(ofCounter(box, counter), change);
+        tally.add(choiceOfCounter(box, counter), change);
     }
 
     private static void add(
@@ -137,7 +137,7 @@ public final class TallyRows {
                 });
     }
 
-    private static Choice ofCounter(Box box, String counter) {
+    private static Choice choiceOfCounter(Box box, String counter) {
         return box.system().countsByWeight()
                 ? box.parseChoice(StrictJson.parse(counter).orElseThrow().path(0))
                 : box.parseChoice(counter);

@@ -2,8 +2,8 @@ package com.rechain.dao.voting.box.electorate;
 
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -16,18 +16,18 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class VoterLookup {
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final ElectorateReads electorates;
     private final InviteeService invitees;
 
-    VoterLookup(Boxes boxes, ElectorateReads electorates, InviteeService invitees) {
+    VoterLookup(BallotBoxes boxes, ElectorateReads electorates, InviteeService invitees) {
         this.boxes = boxes;
         this.electorates = electorates;
         this.invitees = invitees;
     }
 
     /** A voter that was found. Show {@code hasBallot} only to that voter. */
-    public record Found(VoterView view, boolean hasBallot) {}
+    public record FoundVoter(VoterView view, boolean hasBallot) {}
 
     /**
      * The voter; empty if the person is not in the electorate.
@@ -35,13 +35,14 @@ public class VoterLookup {
      * @throws ProblemException {@code unavailable} if that depends on user-service, which does not
      *     answer
      */
-    public Optional<Found> find(Box box, UUID userId, boolean isCaller) {
+    public Optional<FoundVoter> find(Box box, UUID userId, boolean isCaller) {
         return electorates
                 .entry(box.proposalId(), userId)
                 .or(() -> isCaller ? admitAndFind(box, userId) : admitAllAndFind(box, userId))
                 .map(entry -> {
                     VoterView view = electorates.explain(box, entry);
-                    return new Found(boxes.isSealed(box) ? view.sealed() : view, entry.hasBallot());
+                    return new FoundVoter(
+                            boxes.isSealed(box) ? view.sealed() : view, entry.hasBallot());
                 });
     }
 

@@ -69,7 +69,7 @@ public class ProposalEventHandler implements EventHandler {
      * Returns true, which skips the event, only for a vote of a deleted meeting rehearsal.
      */
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         if (event.type().equals(PUBLISHED)) {
             ProposalPublished published = payloads.read(event, ProposalPublished.class);
             if (order.isDeleted(published)) {

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /** The properties in which kinds of votes differ. The defaults describe an ordinary vote. */
-public interface VoteKind extends ArchiveParts {
+public interface VoteKind extends ArchiveProperties {
     VoteKind ORDINARY = new VoteKind() {};
 
     /** Adds the facts of this kind to the log record of the vote's publication. */
@@ -25,8 +25,8 @@ public interface VoteKind extends ArchiveParts {
         return List.of();
     }
 
-    default FreezeLane freezeLane() {
-        return FreezeLane.MEMBERS;
+    default FreezeQueue freezeLane() {
+        return FreezeQueue.MEMBERS;
     }
 
     /** The members who may not vote although they have weight. */

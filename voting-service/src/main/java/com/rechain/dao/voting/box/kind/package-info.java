@@ -4,7 +4,7 @@
  *
  * <p>Steps that need other beans have an interface in their own package: {@code WeightSource},
  * {@code BallotAuthorization} and {@code VoteEnding}. A kind replaces the ordinary step with a bean
- * that is marked {@code ForKind}.
+ * that is marked {@code ForVoteKind}.
  */
 @NullMarked
 package com.rechain.dao.voting.box.kind;

@@ -33,14 +33,14 @@ class MeetingCopies {
 
     private final Set<UUID> fetching = ConcurrentHashMap.newKeySet();
     private final MeetingsApi meetings;
-    private final NoticeJournal journal;
+    private final NoticeJournalUpdater journal;
     private final Primary primary;
     private final Invalidations invalidations;
     private final ObjectMapper json;
 
     MeetingCopies(
             @RestClient MeetingsApi meetings,
-            NoticeJournal journal,
+            NoticeJournalUpdater journal,
             Primary primary,
             Invalidations invalidations,
             ObjectMapper json) {
@@ -104,7 +104,7 @@ class MeetingCopies {
         }
         List<JournalEntry> carriedOver = journal.carriedOver(meeting);
         if (primary.transact(connection -> store(connection, meeting, carriedOver))) {
-            invalidations.now(List.of(Floors.tag(meeting.id())));
+            invalidations.now(List.of(MeetingFloors.tag(meeting.id())));
         }
     }
 
@@ -116,7 +116,7 @@ class MeetingCopies {
         }
         MeetingRows.replace(connection, meeting, UncheckedJson.text(json, meeting));
         journal.update(connection, meeting, stored, carriedOver);
-        for (VoteRecord step : new StepRecords(meeting).after(stored.loggedSteps())) {
+        for (VoteRecord step : new MeetingStepRecords(meeting).after(stored.loggedStepCount())) {
             LogRecordRows.append(connection, step);
         }
         return true;

@@ -37,7 +37,7 @@ class MeetingEventHandler implements EventHandler {
 
     /** Runs without a transaction because it calls a service. The version makes it idempotent. */
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         handle(event);
         return true;
     }

@@ -33,13 +33,13 @@ final class MeetingRows {
      * A meeting's row without its JSON document.
      *
      * @param announcedVersion the highest version that an event named but that could not be fetched
-     * @param loggedSteps how many of the meeting's steps are already in the public log
+     * @param loggedStepCount how many of the meeting's steps are already in the public log
      */
     record Head(
             long version,
             long announcedVersion,
-            int loggedSteps,
-            int journalEntries,
+            int loggedStepCount,
+            int journalEntryCount,
             @Nullable UUID subjectId) {}
 
     static Optional<Head> head(Connection connection, UUID meetingId) throws SQLException {

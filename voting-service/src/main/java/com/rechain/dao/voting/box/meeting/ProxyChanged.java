@@ -27,7 +27,8 @@ public record ProxyChanged(
     public static final String TYPE = "meeting.proxy-changed.v1";
 
     /** The events for the entries that {@code after} adds. Backdated entries cause none. */
-    public static List<ProxyChanged> between(Meeting meeting, DeskState before, DeskState after) {
+    public static List<ProxyChanged> between(
+            Meeting meeting, CheckInDeskState before, CheckInDeskState after) {
         if (meeting.isRehearsal() || meeting.state() != MeetingState.NOTICED) {
             return List.of();
         }
@@ -37,8 +38,8 @@ public record ProxyChanged(
                 .forEach(entry -> lastLines.put(entry.memberId(), entry.line()));
         List<ProxyChanged> events = new ArrayList<>();
         lastLines.forEach((giver, line) -> {
-            UUID oldHolder = before.holders().get(giver);
-            UUID newHolder = after.holders().get(giver);
+            UUID oldHolder = before.proxyHolders().get(giver);
+            UUID newHolder = after.proxyHolders().get(giver);
             if (oldHolder != null && !Objects.equals(oldHolder, newHolder)) {
                 events.add(of(meeting, line, oldHolder, false));
             }

@@ -24,7 +24,7 @@ public record Sheet(
         boolean waived,
         @Nullable UUID waivedBy,
         boolean handedOver,
-        boolean hands,
+        boolean isShowOfHands,
         SheetTotals totals,
         @Nullable UUID enteredBy,
         boolean isCorrected) {
@@ -70,7 +70,7 @@ public record Sheet(
     }
 
     public Sheet handedOverBy(UUID officer) {
-        return new Sheet(version, false, null, true, hands, totals, officer, isCorrected);
+        return new Sheet(version, false, null, true, isShowOfHands, totals, officer, isCorrected);
     }
 
     /**
@@ -82,7 +82,7 @@ public record Sheet(
                 true,
                 officer,
                 handedOver,
-                hands,
+                isShowOfHands,
                 SheetTotals.NONE,
                 enteredBy,
                 isCorrected);

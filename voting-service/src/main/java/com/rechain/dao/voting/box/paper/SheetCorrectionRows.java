@@ -23,7 +23,7 @@ public final class SheetCorrectionRows {
             "INSERT INTO sheet_correction (proposal_id, voter_id, choice, entered_by, changed_by) VALUES ";
     private static final String OR_REPLACE =
             " ON DUPLICATE KEY UPDATE choice = VALUES(choice), changed_by = VALUES(changed_by)";
-    private static final String AFTER =
+    private static final String PAGE_AFTER =
             """
             SELECT voter_id, choice, entered_by, changed_by FROM sheet_correction
             WHERE proposal_id = ? AND voter_id >= ? AND (voter_id > ? OR entered_by > ?) ORDER BY voter_id, entered_by LIMIT ?\
@@ -49,7 +49,7 @@ public final class SheetCorrectionRows {
         }
     }
 
-    public static List<Sheet.Correction> of(Connection connection, UUID proposalId)
+    public static List<Sheet.Correction> findAll(Connection connection, UUID proposalId)
             throws SQLException {
         List<Sheet.Correction> all = new ArrayList<>();
         List<Sheet.Correction> page;
@@ -57,7 +57,7 @@ public final class SheetCorrectionRows {
             UUID voterId = all.isEmpty() ? Ids.BEFORE_ALL : all.getLast().voterId();
             UUID enteredBy = all.isEmpty() ? Ids.BEFORE_ALL : all.getLast().enteredBy();
             page =
-                    Sql.of(AFTER)
+                    Sql.of(PAGE_AFTER)
                             .with(proposalId, voterId, voterId, enteredBy, PAGE)
                             .list(connection, SheetCorrectionRows::correction);
             all.addAll(page);

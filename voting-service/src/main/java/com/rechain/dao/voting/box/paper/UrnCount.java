@@ -30,7 +30,7 @@ public record UrnCount(Box box, @Nullable Urn urn, Count inUrn) {
 
     /** The vote's urn, if any. Runs no query unless the rules allow paper. */
     public static UrnCount find(Connection connection, Box box) throws SQLException {
-        return ConfirmedSheet.find(connection, box)
+        return ConfirmedTellerSheet.find(connection, box)
                 .filter(sheet -> sheet.urn() != null)
                 .map(sheet -> new UrnCount(box, sheet.urn(), sheet.cast()))
                 .orElseGet(() -> withoutUrn(box));

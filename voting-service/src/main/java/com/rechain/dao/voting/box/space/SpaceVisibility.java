@@ -46,9 +46,9 @@ public class SpaceVisibility {
                         CacheSpec.<UUID, Boolean>named("space-visibility")
                                 .keyedBy("a space's id", UUID::fromString)
                                 .sharing("whether it is private", CODEC)
-                                .living(TTL)
+                                .expiringAfter(TTL)
                                 .keptUnderLease()
-                                .upTo(MAX_BYTES)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(id -> List.of(tag(id)))
                                 .purgingAtTheEdge(SPACE)
                                 .loadedBy(this::load)
@@ -72,7 +72,7 @@ public class SpaceVisibility {
         // If the event has not arrived yet, user-service is asked.
         Optional<String> visibility = known.value().or(() -> fetchFromUserService(spaceId));
         return new Versioned<>(
-                visibility.isPresent() ? known.version() : Loader.NOT_TO_BE_KEPT,
+                visibility.isPresent() ? known.version() : Loader.UNCACHEABLE_VERSION,
                 visibility.map(PRIVATE::equals));
     }
 
@@ -84,7 +84,7 @@ public class SpaceVisibility {
 
     /** Whether the space is in memory and public. Never blocks. */
     public boolean isKnownPublic(UUID spaceId) {
-        return !cache.known(spaceId).orElse(true);
+        return !cache.getIfInMemory(spaceId).orElse(true);
     }
 
     private static Optional<String> find(Connection connection, UUID spaceId) throws SQLException {

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.box.token;
 
 import com.rechain.dao.tally.record.ArchiveFile;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import com.rechain.dao.voting.box.kind.VoteKind;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +14,8 @@ public enum TokenKind implements VoteKind {
     private static final Set<String> VOTER_FIELDS = Set.of("voter");
 
     @Override
-    public FreezeLane freezeLane() {
-        return FreezeLane.HOLDERS;
+    public FreezeQueue freezeLane() {
+        return FreezeQueue.HOLDERS;
     }
 
     @Override

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.HiddenTallyCheck;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -39,14 +39,14 @@ public class BallotExportResource {
             "Whether the last column has the present names of the voters. By default true for XLSX and false for CSV.";
 
     private final BoxAccess access;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
     private final HiddenTallyCheck hiddenTallyCheck;
     private final BallotTables ballots;
     private final TableDownloads downloads;
 
     BallotExportResource(
             BoxAccess access,
-            TitleLookup titles,
+            VoteTitleLookup titles,
             HiddenTallyCheck hiddenTallyCheck,
             BallotTables ballots,
             TableDownloads downloads) {
@@ -93,7 +93,7 @@ public class BallotExportResource {
                 table ->
                         downloads.file(
                                 new DownloadName(
-                                        "ballots", proposalId.toString(), titles.of(proposalId)),
+                                        "ballots", proposalId.toString(), titles.find(proposalId)),
                                 wanted,
                                 table));
     }

@@ -17,7 +17,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.ChoiceText;
 import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
+import com.rechain.dao.voting.box.electorate.store.RepresentedVoterRows;
 import com.rechain.dao.voting.box.kind.VoteKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.ProcessingException;
@@ -99,7 +99,7 @@ public class BallotTables {
         Map<UUID, Long> represented =
                 box.rules().countsRepresented()
                         ? reads.read(connection ->
-                                RepresentedRows.byDelegate(connection, box.proposalId()))
+                                RepresentedVoterRows.byDelegate(connection, box.proposalId()))
                         : null;
         VoteKind kind = box.kind();
         VoteFacts facts =

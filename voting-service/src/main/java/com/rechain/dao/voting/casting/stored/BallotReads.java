@@ -37,7 +37,7 @@ public class BallotReads {
             FROM ballot JOIN ballot_revision revision ON revision.proposal_id = ballot.proposal_id
                 AND revision.voter_id = ballot.voter_id AND revision.revision = ballot.revision
             """;
-    private static final String MINE =
+    private static final String BALLOT_OF_VOTER =
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.voter_id = ?";
     private static final String BY_HOLDER =
             COLUMNS + "WHERE ballot.proposal_id = ? AND ballot.cast_by = ? AND ballot.voter_id IN ";
@@ -46,7 +46,7 @@ public class BallotReads {
     // Ballots are sorted by the time of their voter's first ballot, so that a replaced ballot does
     // not move while clients page through the list. The first condition gives the query optimiser
     // an index range; the second finds the exact position within one instant.
-    private static final String OF_PROPOSAL =
+    private static final String BALLOTS_OF_PROPOSAL =
             COLUMNS
                     + """
                     WHERE ballot.proposal_id = ? AND ballot.cast_at <= ?
@@ -62,7 +62,7 @@ public class BallotReads {
                     ORDER BY ballot.weight DESC, ballot.voter_id DESC LIMIT ?\
                     """;
     private static final BigInteger MAX_WEIGHT = BigInteger.TEN.pow(38).subtract(BigInteger.ONE);
-    private static final String OF_VOTER =
+    private static final String BALLOTS_OF_VOTER =
             COLUMNS
                     + """
                     WHERE ballot.voter_id = ? AND ballot.cast_at <= ?
@@ -84,22 +84,22 @@ public class BallotReads {
         this.replica = replica;
     }
 
-    public Optional<MyBallot> mine(Box box, UUID voterId) {
+    public Optional<MyBallot> findOwn(Box box, UUID voterId) {
         return reads.read(connection ->
-                        Sql.of(MINE)
+                        Sql.of(BALLOT_OF_VOTER)
                                 .with(box.proposalId(), voterId)
-                                .first(connection, BallotReads::listed))
+                                .first(connection, BallotReads::readRow))
                 .map(this::withReceipt);
     }
 
     /** The current ballots that this proxy holder has cast for any of these represented members. */
-    List<MyBallot> byHolder(Box box, UUID holderId, List<UUID> giverIds) {
+    List<MyBallot> castByProxyHolder(Box box, UUID holderId, List<UUID> giverIds) {
         return reads
                 .read(connection ->
                         Sql.of(BY_HOLDER)
                                 .with(box.proposalId(), holderId)
                                 .add(Sql.marks(giverIds.size()), giverIds.toArray())
-                                .list(connection, BallotReads::listed))
+                                .list(connection, BallotReads::readRow))
                 .stream()
                 .map(this::withReceipt)
                 .toList();
@@ -116,12 +116,12 @@ public class BallotReads {
 
     /** Current ballots of a proposal, sorted by each voter's first ballot, newest first. */
     public Page<PublicBallot> ofProposal(Box box, int limit, @Nullable String cursor) {
-        List<Listed> rows = page(OF_PROPOSAL, box.proposalId(), limit, cursor);
+        List<BallotRow> rows = page(BALLOTS_OF_PROPOSAL, box.proposalId(), limit, cursor);
         return Page.of(
                         rows,
                         limit,
                         last -> Cursor.encode(last.firstCastAt(), last.ballot().voterId()))
-                .map(Listed::ballot);
+                .map(BallotRow::ballot);
     }
 
     /** Current ballots of a proposal, the largest weight first. */
@@ -141,26 +141,26 @@ public class BallotReads {
 
     /** Current ballots of a voter, sorted by the first ballot on each proposal, newest first. */
     public Page<MyBallot> ofVoter(UUID voterId, int limit, @Nullable String cursor) {
-        List<Listed> rows = page(OF_VOTER, voterId, limit, cursor);
+        List<BallotRow> rows = page(BALLOTS_OF_VOTER, voterId, limit, cursor);
         return Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()))
                 .map(this::withReceipt);
     }
 
     /** A ballot and the instant by which it is sorted. */
-    record Listed(UUID proposalId, PublicBallot ballot, String receipt, Instant firstCastAt) {}
+    record BallotRow(UUID proposalId, PublicBallot ballot, String receipt, Instant firstCastAt) {}
 
-    private List<Listed> page(String sql, UUID of, int limit, @Nullable String cursor) {
+    private List<BallotRow> page(String sql, UUID of, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Instant castAt = after == null ? END_OF_TIME : after.instant(0);
         UUID id = after == null ? Ids.AFTER_ALL : after.uuid(1);
         return replica.read(connection ->
                 Sql.of(sql)
                         .with(of, castAt, castAt, id, limit + 1)
-                        .list(connection, BallotReads::listed));
+                        .list(connection, BallotReads::readRow));
     }
 
-    static Listed listed(ResultSet row) throws SQLException {
-        return new Listed(
+    static BallotRow readRow(ResultSet row) throws SQLException {
+        return new BallotRow(
                 Columns.id(row, 1), ballot(row), row.getString(9), Columns.instant(row, 11));
     }
 
@@ -178,7 +178,7 @@ public class BallotReads {
                 HolderBallot.holderIn(row.getString(9)));
     }
 
-    MyBallot withReceipt(Listed row) {
+    MyBallot withReceipt(BallotRow row) {
         PublicBallot ballot = row.ballot();
         return new MyBallot(
                 row.proposalId(),

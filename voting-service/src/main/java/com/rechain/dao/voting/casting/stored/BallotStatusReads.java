@@ -59,13 +59,13 @@ public class BallotStatusReads {
     private record Row(
             @Nullable Voter voter,
             @Nullable UUID inviteeId,
-            BallotReads.@Nullable Listed ballot,
+            BallotReads.@Nullable BallotRow ballot,
             boolean isReady,
             boolean isUnsealed,
             boolean delegated,
             boolean hasInvitees) {}
 
-    private record Read(Row row, @Nullable VoterView view) {}
+    private record RowWithView(Row row, @Nullable VoterView view) {}
 
     /**
      * The voter's weight and ballot. In a non-secret meeting vote, a proxy holder also gets the
@@ -80,13 +80,13 @@ public class BallotStatusReads {
         List<UUID> givers =
                 box.kind().proxyGivers(voter.received().stream().map(VoterView.FlowView::ownerId));
         List<MyBallot> forGivers =
-                givers.isEmpty() ? List.of() : ballots.byHolder(box, voterId, givers);
+                givers.isEmpty() ? List.of() : ballots.castByProxyHolder(box, voterId, givers);
         return forGivers.isEmpty() ? own : new BallotStatus(voter, own.ballot(), forGivers);
     }
 
     private BallotStatus own(Box box, UUID voterId) {
-        Optional<Read> read = replica.read(connection -> read(connection, box, voterId));
-        VoterView view = read.map(Read::view).orElse(null);
+        Optional<RowWithView> read = replica.read(connection -> read(connection, box, voterId));
+        VoterView view = read.map(RowWithView::view).orElse(null);
         if (view != null) {
             return new BallotStatus(
                     view,
@@ -95,7 +95,7 @@ public class BallotStatusReads {
         // The replica has no entry for the voter. That is final unless the vote may have just
         // opened or the voter may be an invitee; then ask the primary.
         boolean isCertainlyNoVoter =
-                read.map(Read::row)
+                read.map(RowWithView::row)
                         .filter(row ->
                                 row.isReady()
                                         ? !row.hasInvitees()
@@ -110,11 +110,13 @@ public class BallotStatusReads {
                 .map(found ->
                         new BallotStatus(
                                 found.view(),
-                                found.hasBallot() ? ballots.mine(box, voterId).orElse(null) : null))
+                                found.hasBallot()
+                                        ? ballots.findOwn(box, voterId).orElse(null)
+                                        : null))
                 .orElse(NO_VOTER);
     }
 
-    private static Optional<Read> read(Connection connection, Box box, UUID voterId)
+    private static Optional<RowWithView> read(Connection connection, Box box, UUID voterId)
             throws SQLException {
         Row row =
                 Sql.of(STATUS)
@@ -126,13 +128,14 @@ public class BallotStatusReads {
         }
         Voter voter = row.voter();
         if (voter == null || !row.isReady()) {
-            return Optional.of(new Read(row, null));
+            return Optional.of(new RowWithView(row, null));
         }
         VoterView view =
                 ElectorateReads.explain(
                         connection, box.proposalId(), voter, row.inviteeId(), row.delegated());
         return Optional.of(
-                new Read(row, box.hidesUntilClose() && !row.isUnsealed() ? view.sealed() : view));
+                new RowWithView(
+                        row, box.hidesUntilClose() && !row.isUnsealed() ? view.sealed() : view));
     }
 
     private static Row row(ResultSet row, UUID voterId) throws SQLException {
@@ -148,7 +151,7 @@ public class BallotStatusReads {
                                 Columns.number(row, 16),
                                 AddressColumn.read(row, 12)),
                 Columns.idOrNull(row, 17),
-                row.getInt(3) == 0 ? null : BallotReads.listed(row),
+                row.getInt(3) == 0 ? null : BallotReads.readRow(row),
                 row.getString(18).equals("READY"),
                 state == BoxState.CLOSED || state == BoxState.CANCELED,
                 row.getBoolean(20),

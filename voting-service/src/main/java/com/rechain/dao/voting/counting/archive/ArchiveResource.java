@@ -10,7 +10,7 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.Phase;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
@@ -52,7 +52,7 @@ public class ArchiveResource {
     private final PrimaryFirstReads reads;
     private final VoteArchives archives;
     private final MissingResultProblems missingResultProblems;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
     private final ArchiveTitles names;
     private final AuditAccess auditors;
 
@@ -61,7 +61,7 @@ public class ArchiveResource {
             PrimaryFirstReads reads,
             VoteArchives archives,
             MissingResultProblems missingResultProblems,
-            TitleLookup titles,
+            VoteTitleLookup titles,
             ArchiveTitles names,
             AuditAccess auditors) {
         this.names = names;
@@ -114,7 +114,7 @@ public class ArchiveResource {
 
     private Response downloadCertified(Box box, @Nullable Long since) {
         return reads.read(connection -> ResultRows.find(connection, box.proposalId()))
-                .map(result -> download(VoteArchives.Subject.certified(box, result), since))
+                .map(result -> download(VoteArchives.VoteToArchive.certified(box, result), since))
                 .orElseGet(() -> ProblemResponses.of(missingResultProblems.why(box)));
     }
 
@@ -153,7 +153,7 @@ public class ArchiveResource {
                                         "This vote does not wait for trustees to open its result.")));
     }
 
-    private static Optional<VoteArchives.Subject> encrypted(Connection connection, Box box)
+    private static Optional<VoteArchives.VoteToArchive> encrypted(Connection connection, Box box)
             throws SQLException {
         BoxStatus status = BoxRows.status(connection, box.proposalId()).orElseThrow();
         if (status.state() != BoxState.DECRYPTING
@@ -164,14 +164,14 @@ public class ArchiveResource {
         }
         String root = ElectorateRows.find(connection, box.proposalId()).orElseThrow().merkleRoot();
         return Optional.of(
-                new VoteArchives.Subject(
+                new VoteArchives.VoteToArchive(
                         box,
                         Phase.TALLYING.name(),
                         ResultDocument.frame(box, status).withoutCount(root),
                         VoteRecord.Kind.SECRET_TALLY));
     }
 
-    private Response download(VoteArchives.Subject subject, @Nullable Long since) {
+    private Response download(VoteArchives.VoteToArchive subject, @Nullable Long since) {
         return archives.prepare(subject, since == null ? 0 : since)
                 .map(this::download)
                 .orElseGet(ArchiveResponses::notLoggedYet);
@@ -181,7 +181,7 @@ public class ArchiveResource {
         UUID proposalId = content.box().proposalId();
         return ArchiveResponses.download(
                 proposalId,
-                names.of(content.box().spaceId(), titles.of(proposalId)),
+                names.withSpaceName(content.box().spaceId(), titles.find(proposalId)),
                 output -> archives.write(content, output));
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.counting.archive;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.voting.VotingProblem;
@@ -20,7 +20,7 @@ public final class ArchiveResponses {
     public static Response download(UUID id, @Nullable String title, StreamingOutput archive) {
         return Response.ok(archive)
                 .type(ZIP)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         new DownloadName("archive", id.toString(), title).disposition("zip"))

@@ -20,7 +20,7 @@ public class ArchiveTitles {
     }
 
     /** The space's name and the title; only the title if user-service is down. */
-    public @Nullable String of(UUID spaceId, @Nullable String title) {
+    public @Nullable String withSpaceName(UUID spaceId, @Nullable String title) {
         if (!(users.space(spaceId) instanceof SpaceLookup.Known space)) {
             return title;
         }

@@ -43,7 +43,7 @@ import java.util.zip.ZipOutputStream;
 public final class ArchiveZip {
 
     private final UUID id;
-    private final VoteArchives.Anchor anchor;
+    private final VoteArchives.ArchiveCheckpoint anchor;
     private final ReplicaReads reads;
     private final LogReads log;
     private final ZipOutputStream zip;
@@ -52,7 +52,7 @@ public final class ArchiveZip {
     /** {@code id} is the id of the vote or the meeting. */
     ArchiveZip(
             UUID id,
-            VoteArchives.Anchor anchor,
+            VoteArchives.ArchiveCheckpoint anchor,
             ReplicaReads reads,
             LogReads log,
             OutputStream output) {
@@ -87,7 +87,7 @@ public final class ArchiveZip {
     }
 
     <T> T read(SqlFunction<Connection, T> query) {
-        return reads.read(anchor.fresh(), query).value();
+        return reads.read(anchor.requiredMicros(), query).value();
     }
 
     /** Appends the lines of all pages to the current file. */

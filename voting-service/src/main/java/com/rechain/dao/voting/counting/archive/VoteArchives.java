@@ -58,25 +58,26 @@ public class VoteArchives {
     }
 
     /** The data prepared before an archive is sent; {@code vote} and {@code result} are JSON. */
-    public record Content(Box box, String vote, String result, Anchor anchor) {}
+    public record Content(Box box, String vote, String result, ArchiveCheckpoint anchor) {}
 
     /**
      * The signed checkpoint of the public log that an archive's proofs lead to.
      *
      * @param since the size of a checkpoint that the caller has seen, or 0
-     * @param fresh microseconds on the primary's clock; reads this fresh include all of the
-     *     checkpoint
+     * @param requiredMicros microseconds on the primary's clock; reads this fresh include all of
+     *     the checkpoint
      */
-    public record Anchor(SignedCheckpoint checkpoint, long since, long fresh) {}
+    public record ArchiveCheckpoint(SignedCheckpoint checkpoint, long since, long requiredMicros) {}
 
     /**
      * The vote to archive, with its outcome and result document.
      *
      * @param last the vote's last log record, which the checkpoint must cover
      */
-    public record Subject(Box box, String outcome, String document, VoteRecord.Kind last) {
-        public static Subject certified(Box box, StoredResult result) {
-            return new Subject(box, result.outcome(), result.document(), VoteRecord.Kind.RESULT);
+    public record VoteToArchive(Box box, String outcome, String document, VoteRecord.Kind last) {
+        public static VoteToArchive certified(Box box, StoredResult result) {
+            return new VoteToArchive(
+                    box, result.outcome(), result.document(), VoteRecord.Kind.RESULT);
         }
 
         public UUID proposalId() {
@@ -85,7 +86,7 @@ public class VoteArchives {
     }
 
     /** Waits a moment for a new result to get its position in the log; empty if it does not. */
-    public Optional<Content> prepare(Subject result, long since) {
+    public Optional<Content> prepare(VoteToArchive result, long since) {
         result.box().kind().requireArchivable();
         return anchor(Map.of(result.proposalId(), result.last()), since)
                 .map(anchor -> content(result, anchor));
@@ -96,17 +97,17 @@ public class VoteArchives {
                 .write();
     }
 
-    public Content content(Subject result, Anchor anchor) {
+    public Content content(VoteToArchive result, ArchiveCheckpoint anchor) {
         return new Content(result.box(), vote(result), result.document(), anchor);
     }
 
-    public ArchiveZip zip(UUID id, Anchor anchor, OutputStream output) {
+    public ArchiveZip zip(UUID id, ArchiveCheckpoint anchor, OutputStream output) {
         return new ArchiveZip(id, anchor, reads, log, output);
     }
 
     /** Waits briefly for a checkpoint that covers the given record of each vote or meeting. */
-    public Optional<Anchor> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
-        Optional<Anchor> anchor = anchorNow(last, since);
+    public Optional<ArchiveCheckpoint> anchor(Map<UUID, VoteRecord.Kind> last, long since) {
+        Optional<ArchiveCheckpoint> anchor = anchorNow(last, since);
         for (int attempt = 1; attempt < ATTEMPTS && anchor.isEmpty(); attempt++) {
             LockSupport.parkNanos(PAUSE.toNanos());
             anchor = anchorNow(last, since);
@@ -114,7 +115,7 @@ public class VoteArchives {
         return anchor;
     }
 
-    private Optional<Anchor> anchorNow(Map<UUID, VoteRecord.Kind> last, long since) {
+    private Optional<ArchiveCheckpoint> anchorNow(Map<UUID, VoteRecord.Kind> last, long since) {
         LogHead head = log.head();
         long needed =
                 last.entrySet().stream()
@@ -135,7 +136,7 @@ public class VoteArchives {
                 .filter(cosigned -> cosigned.size() >= Math.max(since, needed))
                 .or(head::newest)
                 .filter(signed -> signed.size() >= needed)
-                .map(signed -> new Anchor(signed, since, time.latest()));
+                .map(signed -> new ArchiveCheckpoint(signed, since, time.latest()));
     }
 
     /**
@@ -153,7 +154,7 @@ public class VoteArchives {
     }
 
     /** Uses the text that proposal-service shows now, so that the verifier detects a change. */
-    private String vote(Subject result) {
+    private String vote(VoteToArchive result) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("format", format(result))
@@ -163,7 +164,7 @@ public class VoteArchives {
     }
 
     /** The oldest archive format whose verifiers compute the same result. */
-    private int format(Subject result) {
+    private int format(VoteToArchive result) {
         int ofRules =
                 result.box().rules().chairEnds() ? ArchiveFile.MEETING_FORMAT : ArchiveFile.FORMAT;
         int minFormat = Math.max(ofRules, result.box().kind().minArchiveFormat());

@@ -2,7 +2,7 @@ package com.rechain.dao.voting.counting.closing;
 
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.TellerSheetRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -20,7 +20,7 @@ public class ClosingScheduler {
     ClosingScheduler(VoteCloser closer, ClosingConfig config, DueWork work) {
         hasEndedVotes =
                 work.watch("closing", now -> List.of(BoxRows.anyEnded(now.minus(config.grace()))));
-        hasOverduePaperBallots = work.watch("sheets", now -> List.of(SheetRows.overdue(now)));
+        hasOverduePaperBallots = work.watch("sheets", now -> List.of(TellerSheetRows.overdue(now)));
         this.closer = closer;
     }
 

@@ -12,7 +12,7 @@ import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.box.electorate.store.EligibilityRows;
 import com.rechain.dao.voting.counting.result.ResultDocument;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.ResultService;
@@ -50,7 +50,7 @@ public class ResultPublisher implements ResultCertifier {
             throws SQLException {
         UUID proposalId = box.proposalId();
         Electorate electorate = ElectorateRows.find(connection, proposalId).orElseThrow();
-        Eligibility eligible = EligibleRows.find(connection, box, electorate);
+        Eligibility eligible = EligibilityRows.find(connection, box, electorate);
         Ruling ruling = decide.apply(eligible);
         String outcome = ruling.verdict().name();
         if (!BoxRows.close(connection, proposalId, outcome)) {

@@ -3,14 +3,14 @@ package com.rechain.dao.voting.counting.closing;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.ballot.Tally;
 import com.rechain.dao.tally.outcome.Ruling;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
-import com.rechain.dao.voting.box.kind.PerKind;
+import com.rechain.dao.voting.box.kind.StepByVoteKind;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
@@ -42,8 +42,8 @@ public class VoteCloser {
     private static final Logger LOG = Logger.getLogger(VoteCloser.class);
 
     private final Primary primary;
-    private final Boxes boxes;
-    private final PerKind<VoteEnding> endings;
+    private final BallotBoxes boxes;
+    private final StepByVoteKind<VoteEnding> endings;
     private final ResultPublisher results;
     private final ClosingConfig config;
 
@@ -54,7 +54,7 @@ public class VoteCloser {
 
     VoteCloser(
             Primary primary,
-            Boxes boxes,
+            BallotBoxes boxes,
             Instance<VoteEnding> endings,
             ResultPublisher results,
             ClosingConfig config,
@@ -64,7 +64,7 @@ public class VoteCloser {
         this.invitees = invitees;
         this.primary = primary;
         this.boxes = boxes;
-        this.endings = new PerKind<>(endings, new VoteEnding() {});
+        this.endings = new StepByVoteKind<>(endings, new VoteEnding() {});
         this.results = results;
         this.config = config;
 
@@ -128,7 +128,7 @@ public class VoteCloser {
 
     private List<UUID> due(BoxState state, Instant endedBy) {
         return primary.call(
-                connection -> BoxRows.ended(connection, state, endedBy, config.batch()));
+                connection -> BoxRows.findEnded(connection, state, endedBy, config.batch()));
     }
 
     private void end(Box box, Instant endedBy) {
@@ -189,17 +189,18 @@ public class VoteCloser {
 
     private boolean startDecryption(Connection connection, Box box) throws SQLException {
         boolean moved =
-                BoxRows.move(connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
+                BoxRows.changeState(
+                        connection, box.proposalId(), BoxState.TALLYING, BoxState.DECRYPTING);
         if (box.rules().chairEnds()) {
             // Start decrypting now: it was scheduled for the published end, maybe hours away.
-            SecretElectionRows.wake(
+            SecretElectionRows.makeDue(
                     connection, box.proposalId(), clock.instant().truncatedTo(ChronoUnit.MICROS));
         }
         return moved;
     }
 
     private boolean markHeld(Connection connection, UUID proposalId) throws SQLException {
-        BoxRows.move(connection, proposalId, BoxState.TALLYING, BoxState.HELD);
+        BoxRows.changeState(connection, proposalId, BoxState.TALLYING, BoxState.HELD);
         mismatches.increment();
         LOG.errorf(
                 "HELD: the recount of %s differs from its counters; the result is not published",

@@ -18,7 +18,7 @@ public interface VoteEnding {
     /** Does the reads that cannot run in the vote's transaction; returns the step to run in it. */
     default LockedStep prepare(Box box) {
         return (connection, _) ->
-                BoxRows.move(connection, box.proposalId(), BoxState.OPEN, BoxState.TALLYING);
+                BoxRows.changeState(connection, box.proposalId(), BoxState.OPEN, BoxState.TALLYING);
     }
 
     /** Cancels the ended votes that have waited too long to be counted. */

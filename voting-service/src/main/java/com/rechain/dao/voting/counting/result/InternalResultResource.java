@@ -10,7 +10,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.ConfirmedTellerSheet;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -63,7 +63,10 @@ public class InternalResultResource {
         return Optional.of(
                 new ScaledResult(
                         ResultView.of(
-                                result, box.rules(), false, ConfirmedSheet.count(connection, box)),
+                                result,
+                                box.rules(),
+                                false,
+                                ConfirmedTellerSheet.count(connection, box)),
                         weights,
                         box.scoreScale(weights),
                         Ground.of(box.rules(), StrictJson.parse(result.document()).orElseThrow())));

@@ -29,8 +29,8 @@ public class MissingResultProblems {
     }
 
     /** The error for requesting the ballot file of a secret vote; it names the alternative. */
-    Problem secret(Box box) {
-        return secret(status(box));
+    Problem secretVoteProblem(Box box) {
+        return secretVoteProblem(status(box));
     }
 
     static Problem why(Box box, Optional<BoxStatus> row, Instant now) {
@@ -55,7 +55,7 @@ public class MissingResultProblems {
                                                 .toString()));
     }
 
-    static Problem secret(Optional<BoxStatus> row) {
+    static Problem secretVoteProblem(Optional<BoxStatus> row) {
         String instead =
                 is(row, BoxState.CANCELED)
                         ? "This one was canceled, so it has no result either."

@@ -11,7 +11,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
@@ -52,7 +52,7 @@ public class ResultResource {
     private final PrimaryFirstReads reads;
     private final MissingResultProblems missing;
     private final TableDownloads downloads;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
     private final MemoryFirst memory;
     private final PageParts parts;
 
@@ -63,7 +63,7 @@ public class ResultResource {
             PrimaryFirstReads reads,
             MissingResultProblems missing,
             TableDownloads downloads,
-            TitleLookup titles,
+            VoteTitleLookup titles,
             MemoryFirst memory,
             PageParts parts) {
         this.parts = parts;
@@ -108,7 +108,7 @@ public class ResultResource {
                 box.spaceId(),
                 found.get().validUntil(),
                 List.of(ResultService.tag(box.proposalId())));
-        return responses.of(box, found.get(), known);
+        return responses.respond(box, found.get(), known);
     }
 
     @GET
@@ -150,7 +150,7 @@ public class ResultResource {
     }
 
     private Response file(Box box, StoredResult result, TableFormat format) {
-        String title = titles.of(box.proposalId());
+        String title = titles.find(box.proposalId());
         WeightScale scale =
                 reads.read(connection -> ElectorateRows.scale(connection, box.proposalId()));
         return downloads.file(

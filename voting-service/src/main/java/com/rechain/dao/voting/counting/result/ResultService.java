@@ -6,9 +6,9 @@ import com.rechain.dao.platform.cache.response.ResponseCacheFactory;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.ConfirmedTellerSheet;
 import com.rechain.dao.voting.box.paper.PaperCount;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -28,7 +28,7 @@ public class ResultService {
 
     private final ResponseCache<ResultKey> cache;
     private final ResponseCacheFactory responses;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final PrimaryFirstReads reads;
 
     private record ResultKey(UUID proposalId, boolean explain) {
@@ -44,7 +44,7 @@ public class ResultService {
         }
     }
 
-    ResultService(ResponseCacheFactory responses, Boxes boxes, PrimaryFirstReads reads) {
+    ResultService(ResponseCacheFactory responses, BallotBoxes boxes, PrimaryFirstReads reads) {
         this.responses = responses;
         this.boxes = boxes;
         this.reads = reads;
@@ -54,9 +54,9 @@ public class ResultService {
                                 .keyedBy(
                                         "a proposal's id, and whether steps are included",
                                         ResultKey::parse)
-                                .living(TTL)
-                                .absentFor(ABSENT_FOR)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(TTL)
+                                .cachingAbsenceFor(ABSENT_FOR)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(key -> List.of(tag(key.proposalId())))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
@@ -90,9 +90,11 @@ public class ResultService {
     private PreparedResponse response(StoredResult result, Box box, ResultKey key, long fresh) {
         PaperCount paper =
                 box.rules().allowsPaper()
-                        ? reads.read(fresh, connection -> ConfirmedSheet.find(connection, box))
+                        ? reads.read(
+                                        fresh,
+                                        connection -> ConfirmedTellerSheet.find(connection, box))
                                 .value()
-                                .map(ConfirmedSheet::view)
+                                .map(ConfirmedTellerSheet::view)
                                 .orElse(null)
                         : null;
         return responses.forEveryone(

@@ -2,14 +2,14 @@ package com.rechain.dao.voting.counting.result;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -40,14 +40,14 @@ public class VoteFileResource {
     private final PrimaryFirstReads reads;
     private final VoteFiles files;
     private final MissingResultProblems missing;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
 
     VoteFileResource(
             BoxAccess boxes,
             PrimaryFirstReads reads,
             VoteFiles files,
             MissingResultProblems missing,
-            TitleLookup titles) {
+            VoteTitleLookup titles) {
         this.boxes = boxes;
         this.reads = reads;
         this.files = files;
@@ -80,7 +80,7 @@ public class VoteFileResource {
 
     private Response downloadIfCertified(Box box) {
         if (box.rules().isSecret()) {
-            return ProblemResponses.of(missing.secret(box));
+            return ProblemResponses.of(missing.secretVoteProblem(box));
         }
         Versioned<Optional<StoredResult>> result =
                 reads.read(0, connection -> ResultRows.find(connection, box.proposalId()));
@@ -97,10 +97,11 @@ public class VoteFileResource {
                     text.flush();
                 };
         DownloadName name =
-                new DownloadName("vote", box.proposalId().toString(), titles.of(box.proposalId()));
+                new DownloadName(
+                        "vote", box.proposalId().toString(), titles.find(box.proposalId()));
         return Response.ok(body)
                 .type(MediaType.APPLICATION_JSON)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition("json"))
                 .build();
     }

@@ -8,9 +8,9 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.ShardSlot;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.ballot.Tally;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.WithdrawalRows;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -42,7 +42,7 @@ public class TallyAnnouncer {
     private static final int BATCH_SIZE = 200;
 
     private final Set<UUID> changed = ConcurrentHashMap.newKeySet();
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final Primary primary;
     private final Outbox outbox;
     private final TallyConfig config;
@@ -50,7 +50,7 @@ public class TallyAnnouncer {
     private final OutboxConfig outboxConfig;
 
     TallyAnnouncer(
-            Boxes boxes,
+            BallotBoxes boxes,
             Primary primary,
             Outbox outbox,
             TallyConfig config,
@@ -115,20 +115,21 @@ public class TallyAnnouncer {
     /** Open boxes whose tally differs from the last announcement. */
     List<UUID> unannounced() {
         List<UUID> open =
-                primary.call(connection -> BoxRows.open(connection, MAX_BOXES)).stream()
+                primary.call(connection -> BoxRows.findOpen(connection, MAX_BOXES)).stream()
                         .filter(id -> !isKnownAsHidden(id))
                         .toList();
         List<UUID> found = new ArrayList<>();
         for (int from = 0; from < open.size(); from += BATCH_SIZE) {
             List<UUID> some = open.subList(from, Math.min(from + BATCH_SIZE, open.size()));
             found.addAll(
-                    primary.call(connection -> AnnouncementRows.unannounced(connection, some)));
+                    primary.call(
+                            connection -> TallyAnnouncementRows.unannounced(connection, some)));
         }
         return found;
     }
 
     private boolean isKnownAsHidden(UUID proposalId) {
-        return boxes.known(proposalId).filter(Box::hidesUntilClose).isPresent();
+        return boxes.findInMemory(proposalId).filter(Box::hidesUntilClose).isPresent();
     }
 
     /**
@@ -136,22 +137,22 @@ public class TallyAnnouncer {
      */
     private List<UUID> announce(Connection connection, List<Box> shown) throws SQLException {
         List<UUID> ids = shown.stream().map(Box::proposalId).toList();
-        AnnouncementRows.lock(connection, ids);
+        TallyAnnouncementRows.lock(connection, ids);
         CounterBatch counters = CounterBatch.read(connection, ids);
-        List<Counted> tallies =
+        List<BoxTally> tallies =
                 shown.stream()
-                        .map(box -> new Counted(box, counters.running(box)))
+                        .map(box -> new BoxTally(box, counters.running(box)))
                         .filter(one -> !one.tally().counters().isEmpty())
                         .toList();
         List<UUID> refused = tallies.isEmpty() ? List.of() : claimAndInsert(connection, tallies);
-        return refused.isEmpty() ? refused : AnnouncementRows.unannounced(connection, refused);
+        return refused.isEmpty() ? refused : TallyAnnouncementRows.unannounced(connection, refused);
     }
 
     /**
      * Claims the announcements in one round trip and inserts their events. Returns the votes whose
      * claim failed.
      */
-    private List<UUID> claimAndInsert(Connection connection, List<Counted> tallies)
+    private List<UUID> claimAndInsert(Connection connection, List<BoxTally> tallies)
             throws SQLException {
         Instant now = clock.instant();
         Instant lastBefore = now.minus(config.announceEvery());
@@ -180,9 +181,10 @@ public class TallyAnnouncer {
         return refused;
     }
 
-    private record Counted(Box box, Tally tally) {
+    private record BoxTally(Box box, Tally tally) {
         Sql claim(Instant now, Instant lastBefore) {
-            return AnnouncementRows.claiming(box.proposalId(), tally.counters(), now, lastBefore);
+            return TallyAnnouncementRows.claiming(
+                    box.proposalId(), tally.counters(), now, lastBefore);
         }
     }
 }

@@ -63,6 +63,7 @@ public class TallyResource {
                         hiddenTallyCheck
                                 .refusal(box, "tally")
                                 .map(ProblemResponses::of)
-                                .orElseGet(() -> responses.of(box, tallies.tally(box), known)));
+                                .orElseGet(
+                                        () -> responses.respond(box, tallies.tally(box), known)));
     }
 }

@@ -12,8 +12,8 @@ import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.replica.Versioned;
 import com.rechain.dao.platform.storage.replica.freshness.Freshness;
 import com.rechain.dao.platform.time.Micros;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.quarkus.runtime.Startup;
@@ -36,7 +36,7 @@ public class TallyService {
 
     private final TieredCache<UUID, PreparedResponse> cache;
     private final ResponseCacheFactory responses;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final Freshness freshness;
     private final PrimaryFirstReads reads;
     private final Clock clock;
@@ -46,7 +46,7 @@ public class TallyService {
     TallyService(
             CacheRegistry caches,
             ResponseCacheFactory responses,
-            Boxes boxes,
+            BallotBoxes boxes,
             TallyConfig config,
             Freshness freshness,
             PrimaryFirstReads reads,
@@ -64,8 +64,8 @@ public class TallyService {
                 caches.create(
                         ResponseCacheFactory.<UUID>named("tally", "a running tally")
                                 .keyedBy("a proposal's id", UUID::fromString)
-                                .living(config.cached())
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(config.cached())
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(id -> List.of(Tags.of("tally", id)))
                                 .loadedBy(this::load)
                                 .oldWithoutPrimary()
@@ -84,16 +84,16 @@ public class TallyService {
     private Versioned<Optional<PreparedResponse>> load(UUID proposalId, long required) {
         Optional<Box> box = boxes.find(proposalId);
         if (box.isEmpty()) {
-            return new Versioned<>(Loader.NOT_TO_BE_KEPT, Optional.empty());
+            return new Versioned<>(Loader.UNCACHEABLE_VERSION, Optional.empty());
         }
-        TallyReading read = read(box.get(), required);
+        VersionedTally read = read(box.get(), required);
         return new Versioned<>(
                 read.version(),
                 Optional.of(responses.forEveryone(box.get().spaceId(), read.view())));
     }
 
     /** Reads the tally without a cache, with every commit up to {@code required} (microseconds). */
-    public TallyReading read(Box box, long required) {
+    public VersionedTally read(Box box, long required) {
         return reading(box, reads.read(required, connection -> TallySnapshot.find(connection, box)))
                 .orElseThrow(() -> new IllegalStateException("the box is missing in the database"));
     }
@@ -102,23 +102,23 @@ public class TallyService {
      * Reads the tally from the replica, if that has every commit up to {@code required}, and the
      * box.
      */
-    public TallyReading readFromReplica(Box box, long required) {
+    public VersionedTally readFromReplica(Box box, long required) {
         return reading(
                         box,
                         replica.read(required, connection -> TallySnapshot.find(connection, box)))
                 .orElseGet(() -> read(box, required));
     }
 
-    private Optional<TallyReading> reading(Box box, Versioned<Optional<TallySnapshot>> read) {
+    private Optional<VersionedTally> reading(Box box, Versioned<Optional<TallySnapshot>> read) {
         return read.value()
                 .map(snapshot ->
-                        new TallyReading(
+                        new VersionedTally(
                                 TallyView.of(
                                         box,
                                         snapshot,
                                         Micros.toInstant(read.version()),
                                         clock.instant()),
                                 read.version(),
-                                snapshot.row().isUnsealed()));
+                                snapshot.status().isUnsealed()));
     }
 }

@@ -8,7 +8,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
-import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.box.electorate.store.EligibilityRows;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.secret.election.SecretElection;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
@@ -24,25 +24,25 @@ import org.jspecify.annotations.Nullable;
  * The data from which a running tally is computed, read over one connection.
  *
  * @param totals the totals of a secret vote, once they are decrypted
- * @param count the hand-counted totals of anonymous ballots (the urn), if any
+ * @param urnCount the hand-counted totals of anonymous ballots (the urn), if any
  */
 record TallySnapshot(
-        BoxStatus row,
+        BoxStatus status,
         Tally tally,
         Eligibility eligible,
         @Nullable List<BigInteger> totals,
-        UrnCount count) {
+        UrnCount urnCount) {
 
     Decision decide(Box box) {
         if (!box.rules().isSecret()) {
-            return count.decide(tally, eligible);
+            return urnCount.decide(tally, eligible);
         }
         int answers = (int) SecretLimits.answers(box.rules(), box.choices().size());
         // If the ballots stay encrypted, show no totals, not even those of the urn.
         UrnCount shown =
-                totals == null && !count.encrypted(tally).isZero()
+                totals == null && !urnCount.encrypted(tally).isZero()
                         ? UrnCount.withoutUrn(box)
-                        : count;
+                        : urnCount;
         return shown.decideSecret(
                 totals == null ? Collections.nCopies(answers, BigInteger.ZERO) : totals,
                 shown.encrypted(tally),
@@ -62,7 +62,7 @@ record TallySnapshot(
         return new TallySnapshot(
                 row,
                 tally,
-                EligibleRows.find(connection, box),
+                EligibilityRows.find(connection, box),
                 box.rules().isSecret()
                         ? SecretElectionRows.find(connection, box.proposalId())
                                 .map(SecretElection::totals)

@@ -82,8 +82,8 @@ public record TallyView(
                         .toList();
         return new TallyView(
                 box.proposalId(),
-                snapshot.row().nameAt(now),
-                snapshot.row().endsAt(),
+                snapshot.status().nameAt(now),
+                snapshot.status().endsAt(),
                 asOf,
                 decision.cast().ballots(),
                 cast.toString(),

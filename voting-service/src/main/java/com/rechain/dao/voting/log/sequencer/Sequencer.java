@@ -11,7 +11,7 @@ import com.rechain.dao.voting.log.store.LogHead;
 import com.rechain.dao.voting.log.store.LogHeadRows;
 import com.rechain.dao.voting.log.store.LogNodeRows;
 import com.rechain.dao.voting.log.store.LogQueueRows;
-import com.rechain.dao.voting.log.store.LogQueueRows.Queued;
+import com.rechain.dao.voting.log.store.LogQueueRows.QueuedEntries;
 import com.rechain.dao.voting.log.store.SignedCheckpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,7 +34,7 @@ public final class Sequencer {
     private static final int MAX_ENTRIES = 5_000;
 
     private final UUID id = Ids.next();
-    private final Origins origins;
+    private final LogOriginTracker origins;
     private final LogSigner signer;
     private final int shards;
     private volatile @Nullable Instant oldestQueued;
@@ -42,7 +42,7 @@ public final class Sequencer {
     private boolean hasSeenOwnKey;
 
     /** {@code shards} must be a multiple of the number of database shards. */
-    Sequencer(Origins origins, LogSigner signer, int shards) {
+    Sequencer(LogOriginTracker origins, LogSigner signer, int shards) {
         this.origins = origins;
         this.signer = signer;
         this.shards = shards;
@@ -74,7 +74,7 @@ public final class Sequencer {
             return Step.BEHIND;
         }
         boolean leads = id.equals(head.leader());
-        List<Queued> queued =
+        List<QueuedEntries> queued =
                 leads || head.leader() == null
                         ? LogQueueRows.oldest(connection, MAX_ROWS)
                         : List.of();
@@ -85,7 +85,7 @@ public final class Sequencer {
         if (!leads && !LogHeadRows.takeLease(connection, id)) {
             return Step.IDLE;
         }
-        List<Queued> batch = batchOf(queued);
+        List<QueuedEntries> batch = batchOf(queued);
         boolean isLogged = log(connection, head, batch);
         return isLogged && (batch.size() < queued.size() || batch.size() == MAX_ROWS)
                 ? Step.BEHIND
@@ -95,7 +95,8 @@ public final class Sequencer {
     /**
      * Appends and signs a batch; returns false, leaving it queued, if another sequencer came first.
      */
-    boolean log(Connection connection, LogHead head, List<Queued> batch) throws SQLException {
+    boolean log(Connection connection, LogHead head, List<QueuedEntries> batch)
+            throws SQLException {
         MerkleTree tree = head.tree();
         String origin = origins.resolveOrigin(connection, head);
         List<LogEntry> entries =
@@ -121,7 +122,7 @@ public final class Sequencer {
         origins.recordPublished(checkpoint);
         hasSeenOwnKey = true;
         // Dequeue last, so that the entries are found again after a crash.
-        for (List<Queued> ofShard :
+        for (List<QueuedEntries> ofShard :
                 batch.stream()
                         .collect(Collectors.groupingBy(row -> row.lane() % shards))
                         .values()) {
@@ -147,7 +148,7 @@ public final class Sequencer {
         return !hasSeenOwnKey;
     }
 
-    private static List<Queued> batchOf(List<Queued> queued) {
+    private static List<QueuedEntries> batchOf(List<QueuedEntries> queued) {
         int rows = 0;
         for (int entries = 0; rows < queued.size() && entries < MAX_ENTRIES; rows++) {
             entries += queued.get(rows).entries().size();

@@ -75,9 +75,10 @@ public class SequencerScheduler {
             }
         });
         this.invalidations = invalidations;
-        Origins origins = new Origins(publicUrl, signer, () -> hasNewOrigin = true);
+        LogOriginTracker origins =
+                new LogOriginTracker(publicUrl, signer, () -> hasNewOrigin = true);
         sequencer = new Sequencer(origins, signer, outbox.relays());
-        metrics.gauge("dao.log.entries", origins, Origins::size);
+        metrics.gauge("dao.log.entries", origins, LogOriginTracker::size);
         metrics.gauge(
                 "dao.log.oldest.age.seconds",
                 sequencer,

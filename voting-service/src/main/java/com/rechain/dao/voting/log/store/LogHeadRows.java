@@ -18,7 +18,7 @@ public final class LogHeadRows {
             SELECT size, subtrees, checkpoint, witnessed, leader, lease_until > UTC_TIMESTAMP(6)
             FROM log_head WHERE lane = 0\
             """;
-    private static final String LEAD =
+    private static final String TAKE_LEASE =
             """
             UPDATE log_head SET leader = ?, lease_until = UTC_TIMESTAMP(6) + INTERVAL 2 SECOND
             WHERE lane = 0 AND (lease_until IS NULL OR lease_until <= UTC_TIMESTAMP(6))\
@@ -42,7 +42,7 @@ public final class LogHeadRows {
 
     /** Takes the lease; returns false if an unexpired lease exists. */
     public static boolean takeLease(Connection connection, UUID sequencer) throws SQLException {
-        return Sql.of(LEAD).with(sequencer).update(connection) == 1;
+        return Sql.of(TAKE_LEASE).with(sequencer).update(connection) == 1;
     }
 
     /**

@@ -42,7 +42,7 @@ public final class LogNodeRows {
     }
 
     /** The hashes of a tile, as far as they exist. */
-    public static List<byte[]> of(Connection connection, Tile tile) throws SQLException {
+    public static List<byte[]> hashesOf(Connection connection, Tile tile) throws SQLException {
         return Sql.of(TILE)
                 .with(tile.level(), tile.first(), tile.first() + tile.width())
                 .list(connection, row -> row.getBytes(1));

@@ -29,7 +29,7 @@ public final class LogQueueRows {
     private LogQueueRows() {}
 
     /** The entries of one transaction. {@code lane} keeps the row in their proposal's shard. */
-    public record Queued(int lane, UUID id, Instant queuedAt, List<LogEntry> entries) {}
+    public record QueuedEntries(int lane, UUID id, Instant queuedAt, List<LogEntry> entries) {}
 
     /** Queues entries in the transaction of {@code connection}. All must be in one shard. */
     public static void add(Connection connection, List<LogEntry> entries) throws SQLException {
@@ -55,13 +55,13 @@ public final class LogQueueRows {
     }
 
     /** The oldest rows. The rows of one proposal are in commit order. */
-    public static List<Queued> oldest(Connection connection, int limit) throws SQLException {
+    public static List<QueuedEntries> oldest(Connection connection, int limit) throws SQLException {
         return Sql.of(OLDEST)
                 .with(limit)
                 .list(
                         connection,
                         row ->
-                                new Queued(
+                                new QueuedEntries(
                                         row.getInt(1),
                                         Columns.id(row, 2),
                                         Columns.instant(row, 3),
@@ -69,13 +69,13 @@ public final class LogQueueRows {
     }
 
     /** Deletes rows of one shard. */
-    public static int delete(Connection connection, List<Queued> rows) throws SQLException {
-        Object[] lanes = rows.stream().map(Queued::lane).distinct().toArray();
+    public static int delete(Connection connection, List<QueuedEntries> rows) throws SQLException {
+        Object[] lanes = rows.stream().map(QueuedEntries::lane).distinct().toArray();
         return Sql.of(DELETE)
                 .add(Sql.marks(lanes.length), lanes)
                 .add(
                         " AND id IN " + Sql.marks(rows.size()),
-                        rows.stream().map(Queued::id).toArray())
+                        rows.stream().map(QueuedEntries::id).toArray())
                 .update(connection);
     }
 

@@ -17,7 +17,7 @@ public final class LogRecordRows {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String ADD =
             "INSERT INTO log_record (proposal_id, record_hash, kind, document) VALUES (?, ?, ?, ?)";
-    private static final String OF_KIND =
+    private static final String HASH_BY_KIND =
             "SELECT record_hash FROM log_record WHERE proposal_id = ? AND kind = ?";
 
     private static final String DOCUMENT =
@@ -46,7 +46,7 @@ public final class LogRecordRows {
      */
     public static Optional<LogEntry> find(
             Connection connection, UUID proposalId, VoteRecord.Kind kind) throws SQLException {
-        return Sql.of(OF_KIND)
+        return Sql.of(HASH_BY_KIND)
                 .with(proposalId, kind)
                 .first(
                         connection,

@@ -3,11 +3,11 @@ package com.rechain.dao.voting.meeting.chair;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.proposalservice.ProposalPublished;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCreation;
 import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.BoxState;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.freeze.ElectorateFreezer;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import com.rechain.dao.voting.meeting.vote.MeetingLogOrder;
@@ -28,14 +28,14 @@ class BoxOpener {
     private final Primary primary;
     private final MeetingLogOrder order;
     private final ElectorateFreezer freezer;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final VoteCloser closer;
 
     BoxOpener(
             Primary primary,
             MeetingLogOrder order,
             ElectorateFreezer freezer,
-            Boxes boxes,
+            BallotBoxes boxes,
             VoteCloser closer) {
         this.primary = primary;
         this.order = order;

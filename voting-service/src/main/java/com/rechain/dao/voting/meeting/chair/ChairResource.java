@@ -2,9 +2,9 @@ package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
-import com.rechain.dao.voting.meeting.floor.FloorReads;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorView;
+import com.rechain.dao.voting.meeting.floor.MeetingFloorReads;
 import com.rechain.dao.voting.meeting.request.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -35,15 +35,15 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Problems("not-found: no such meeting, or you may not see it")
 public class ChairResource {
-    private final FloorAccess access;
+    private final MeetingFloorAccess access;
     private final ChairService chair;
-    private final FloorReads reads;
+    private final MeetingFloorReads reads;
     private final VoteCancellations cancellations;
 
     ChairResource(
-            FloorAccess access,
+            MeetingFloorAccess access,
             ChairService chair,
-            FloorReads reads,
+            MeetingFloorReads reads,
             VoteCancellations cancellations) {
         this.cancellations = cancellations;
         this.access = access;

@@ -5,18 +5,18 @@ import com.rechain.dao.platform.domain.proposalservice.MeetingsApi;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.WithdrawalRows;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.box.meeting.PlacedVote;
-import com.rechain.dao.voting.meeting.floor.FloorMetrics;
+import com.rechain.dao.voting.box.meeting.AgendaVote;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.meeting.floor.FloorPhase;
-import com.rechain.dao.voting.meeting.floor.FloorProgress;
-import com.rechain.dao.voting.meeting.floor.FloorReads;
-import com.rechain.dao.voting.meeting.floor.OutcomeReports;
-import com.rechain.dao.voting.meeting.register.Registers;
+import com.rechain.dao.voting.meeting.floor.MeetingFloorMetrics;
+import com.rechain.dao.voting.meeting.floor.MeetingFloorReads;
+import com.rechain.dao.voting.meeting.floor.MeetingProgress;
+import com.rechain.dao.voting.meeting.floor.OutcomeReporter;
+import com.rechain.dao.voting.meeting.register.MemberRegisterCache;
 import com.rechain.dao.voting.meeting.request.FieldProblems;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -29,28 +29,28 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class ChairService {
     private final MeetingsApi meetings;
-    private final Floors floors;
-    private final FloorReads reads;
-    private final Registers registers;
-    private final OutcomeReports outcomes;
+    private final MeetingFloors floors;
+    private final MeetingFloorReads reads;
+    private final MemberRegisterCache registers;
+    private final OutcomeReporter outcomes;
     private final BoxOpener opener;
     private final PostalRepeatCheck postal;
-    private final VoteEnds ends;
-    private final Boxes boxes;
-    private final FloorMetrics metrics;
+    private final VoteEndService ends;
+    private final BallotBoxes boxes;
+    private final MeetingFloorMetrics metrics;
     private final Primary primary;
 
     ChairService(
             @RestClient MeetingsApi meetings,
-            Floors floors,
-            FloorReads reads,
-            Registers registers,
-            OutcomeReports outcomes,
+            MeetingFloors floors,
+            MeetingFloorReads reads,
+            MemberRegisterCache registers,
+            OutcomeReporter outcomes,
             BoxOpener opener,
             PostalRepeatCheck postal,
-            VoteEnds ends,
-            Boxes boxes,
-            FloorMetrics metrics,
+            VoteEndService ends,
+            BallotBoxes boxes,
+            MeetingFloorMetrics metrics,
             Primary primary) {
         this.primary = primary;
         this.meetings = meetings;
@@ -65,7 +65,7 @@ class ChairService {
         this.metrics = metrics;
     }
 
-    void call(FloorState floor, @Nullable UUID subjectId) {
+    void call(MeetingFloorState floor, @Nullable UUID subjectId) {
         Meeting meeting = floor.meeting();
         requireLive(floor);
         if (subjectId != null
@@ -83,10 +83,10 @@ class ChairService {
      * with the same vote. proposal-service refuses if another vote has opened since {@code floor}
      * was read.
      */
-    void open(FloorState floor, UUID by, OpenVoteRequest request) {
+    void open(MeetingFloorState floor, UUID by, OpenVoteRequest request) {
         long startedAt = System.nanoTime();
         MeetingsApi.Opening opening =
-                request.by(by, floor.meeting(), withdrawn(floor, request.subjectId()));
+                request.toOpening(by, floor.meeting(), withdrawn(floor, request.subjectId()));
         if (floor.isPostal()) {
             postal.requireAllowed(floor, opening);
         } else {
@@ -110,9 +110,9 @@ class ChairService {
     }
 
     /** Extends all votes of a postal meeting. A repeated request extends any that failed. */
-    void extend(FloorState floor, UUID by, Instant endsAt) {
-        FloorProgress progress = reads.progress(floor);
-        List<PlacedVote> open = progress.openVotes();
+    void extend(MeetingFloorState floor, UUID by, Instant endsAt) {
+        MeetingProgress progress = reads.progress(floor);
+        List<AgendaVote> open = progress.openVotes();
         if (!floor.isPostal()
                 || open.isEmpty()
                 || open.stream().anyMatch(vote -> progress.phase(vote) != FloorPhase.ACTIVE)) {
@@ -120,24 +120,25 @@ class ChairService {
         }
         List<Box> openBoxes =
                 open.stream().map(vote -> boxes.find(vote.id()).orElseThrow()).toList();
-        VoteEnds.requireLater(openBoxes.getFirst(), floor.meeting().details().endsAt(), endsAt);
+        VoteEndService.requireLater(
+                openBoxes.getFirst(), floor.meeting().details().endsAt(), endsAt);
         Meeting extended = meetings.extend(floor.id(), new MeetingsApi.Extension(by, endsAt));
         openBoxes.forEach(box -> ends.extend(box, by, extended.details().endsAt()));
         floors.store(extended);
     }
 
-    void end(FloorState floor, UUID by) {
+    void end(MeetingFloorState floor, UUID by) {
         requireNoOtherVote(floor, null);
         outcomes.report(floor);
         floors.store(meetings.end(floor.id(), new MeetingsApi.Act(by)));
     }
 
-    void resume(FloorState floor, UUID by) {
+    void resume(MeetingFloorState floor, UUID by) {
         floors.store(meetings.resume(floor.id(), new MeetingsApi.Act(by)));
     }
 
     /** The candidates who withdrew in the item's last vote; proposal-service may not know yet. */
-    private List<String> withdrawn(FloorState floor, UUID subjectId) {
+    private List<String> withdrawn(MeetingFloorState floor, UUID subjectId) {
         return floor.meeting().item(subjectId).stream()
                 .flatMap(item -> item.votes().reversed().stream().limit(1))
                 .flatMap(last -> boxes.find(last.proposalId()).stream())
@@ -148,7 +149,7 @@ class ChairService {
                 .toList();
     }
 
-    private static void requireLive(FloorState floor) {
+    private static void requireLive(MeetingFloorState floor) {
         if (floor.isPostal()) {
             throw floor.refusal("All votes of a postal meeting open by themselves.");
         }
@@ -157,8 +158,8 @@ class ChairService {
         }
     }
 
-    private void requireNoOtherVote(FloorState floor, @Nullable UUID subjectId) {
-        for (PlacedVote vote : reads.progress(floor).openVotes()) {
+    private void requireNoOtherVote(MeetingFloorState floor, @Nullable UUID subjectId) {
+        for (AgendaVote vote : reads.progress(floor).openVotes()) {
             if (!vote.subjectId().equals(subjectId)) {
                 throw new ProblemException(
                         VotingProblem.VOTE_OPEN

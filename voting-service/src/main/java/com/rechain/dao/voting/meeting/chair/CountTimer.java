@@ -1,12 +1,12 @@
 package com.rechain.dao.voting.meeting.chair;
 
 import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.casting.writer.queue.BallotWriterConfig;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
-import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import com.rechain.dao.voting.meeting.floor.OutcomeReporter;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -33,17 +33,17 @@ class CountTimer {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("count-timer").factory());
     private final VoteCloser closer;
-    private final Boxes boxes;
-    private final Floors floors;
-    private final OutcomeReports outcomes;
+    private final BallotBoxes boxes;
+    private final MeetingFloors floors;
+    private final OutcomeReporter outcomes;
     private final BallotWriterConfig ballots;
     private final Clock clock;
 
     CountTimer(
             VoteCloser closer,
-            Boxes boxes,
-            Floors floors,
-            OutcomeReports outcomes,
+            BallotBoxes boxes,
+            MeetingFloors floors,
+            OutcomeReporter outcomes,
             BallotWriterConfig ballots,
             Clock clock) {
         this.closer = closer;

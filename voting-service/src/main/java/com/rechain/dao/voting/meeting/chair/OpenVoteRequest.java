@@ -28,7 +28,7 @@ public record OpenVoteRequest(
         @Schema(description = "When it was held on paper, if it is entered afterwards")
                 @Nullable Instant heldAt) {
 
-    MeetingsApi.Opening by(UUID officerId, Meeting seen, List<String> withdrawn) {
+    MeetingsApi.Opening toOpening(UUID officerId, Meeting seen, List<String> withdrawn) {
         return new MeetingsApi.Opening(
                 officerId,
                 subjectId,

@@ -7,11 +7,11 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.meeting.MeetingOrder;
 import com.rechain.dao.tally.meeting.MeetingOrder.Ending;
 import com.rechain.dao.tally.meeting.MeetingOrder.Question;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -30,10 +30,10 @@ class PostalRepeatCheck {
     private static final Set<BoxState> RUNNING =
             Set.of(BoxState.WAITING, BoxState.OPEN, BoxState.AWAITING_PAPER);
 
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final Primary primary;
 
-    PostalRepeatCheck(Boxes boxes, Primary primary) {
+    PostalRepeatCheck(BallotBoxes boxes, Primary primary) {
         this.boxes = boxes;
         this.primary = primary;
     }
@@ -41,7 +41,7 @@ class PostalRepeatCheck {
     /**
      * Checks the item's votes so far. proposal-service checks the office, the kind and the time.
      */
-    void requireAllowed(FloorState floor, MeetingsApi.Opening opening) {
+    void requireAllowed(MeetingFloorState floor, MeetingsApi.Opening opening) {
         Optional<MeetingItem> item = floor.meeting().item(opening.subjectId());
         List<Box> votes =
                 item.map(MeetingItem::votes).orElse(List.of()).stream()

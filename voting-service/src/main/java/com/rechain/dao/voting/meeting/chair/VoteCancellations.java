@@ -12,9 +12,9 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.meeting.floor.OutcomeReporter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.UUID;
@@ -28,23 +28,23 @@ class VoteCancellations {
 
     private final Primary primary;
     private final Invalidations invalidations;
-    private final OutcomeReports outcomes;
+    private final OutcomeReporter outcomes;
 
-    VoteCancellations(Primary primary, Invalidations invalidations, OutcomeReports outcomes) {
+    VoteCancellations(Primary primary, Invalidations invalidations, OutcomeReporter outcomes) {
         this.primary = primary;
         this.invalidations = invalidations;
         this.outcomes = outcomes;
     }
 
     /** Cancels a vote. Idempotent: a retry completes a cancellation that failed halfway. */
-    void cancel(FloorState floor, UUID proposalId, UUID by, String reason) {
+    void cancel(MeetingFloorState floor, UUID proposalId, UUID by, String reason) {
         if (floor.meeting().vote(proposalId).isEmpty()) {
             throw new ProblemException(
                     PlatformProblem.NOT_FOUND.with("The meeting has no vote " + proposalId + "."));
         }
         VoteRecord record = MeetingRecords.canceled(proposalId, by).with("reason", reason);
         if (primary.transact(connection -> BoxCancellation.cancel(connection, record))) {
-            invalidations.now(List.of(VoteChanges.tag(proposalId), Floors.tag(floor.id())));
+            invalidations.now(List.of(VoteChanges.tag(proposalId), MeetingFloors.tag(floor.id())));
         } else {
             requireCanceled(proposalId);
         }

@@ -8,9 +8,9 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.box.space.SpaceRoles;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -50,11 +50,12 @@ import org.jspecify.annotations.Nullable;
 @Problems("meeting-state: its meeting is postal")
 public class VoteEndResource {
     private final BoxAccess boxes;
-    private final FloorAccess access;
+    private final MeetingFloorAccess access;
     private final SpaceRoles roles;
-    private final VoteEnds ends;
+    private final VoteEndService ends;
 
-    VoteEndResource(BoxAccess boxes, FloorAccess access, SpaceRoles roles, VoteEnds ends) {
+    VoteEndResource(
+            BoxAccess boxes, MeetingFloorAccess access, SpaceRoles roles, VoteEndService ends) {
         this.boxes = boxes;
         this.access = access;
         this.roles = roles;
@@ -88,7 +89,7 @@ public class VoteEndResource {
             summary = "Ends a vote in a few seconds",
             description =
                     "For votes with the rule ending.chair. It never makes the end later. The move goes into the public log.")
-    @APIResponseSchema(value = VoteEnds.VoteEnd.class, responseDescription = "The new end")
+    @APIResponseSchema(value = VoteEndService.VoteEnd.class, responseDescription = "The new end")
     public Response close(
             @PathParam("id") UUID proposalId, @NotNull @Valid CloseVoteRequest request) {
         return UncachedResponses.ok(
@@ -106,7 +107,7 @@ public class VoteEndResource {
             summary = "Gives an open vote a later end",
             description =
                     "For votes with the rule ending.chair. It also undoes a close before its end. The move goes into the public log.")
-    @APIResponseSchema(value = VoteEnds.VoteEnd.class, responseDescription = "The new end")
+    @APIResponseSchema(value = VoteEndService.VoteEnd.class, responseDescription = "The new end")
     public Response extend(@PathParam("id") UUID proposalId, @NotNull ExtendVoteRequest request) {
         Box box = requireChairedBox(proposalId);
         Instant endsAt = request.endsAt();
@@ -132,7 +133,7 @@ public class VoteEndResource {
                     "Only owners and admins close or extend a vote.");
 
         } else {
-            FloorState floor = access.requireChair(part.meetingId());
+            MeetingFloorState floor = access.requireChair(part.meetingId());
             if (floor.isPostal()) {
                 throw floor.refusal(
                         "The votes of a postal meeting end together, and never early. Extend the meeting instead.");

@@ -2,9 +2,9 @@ package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -37,12 +37,16 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Problems("not-found: no such meeting, or you may not see it")
 public class DeskResource {
-    private final FloorAccess access;
-    private final Floors floors;
-    private final JournalService journal;
+    private final MeetingFloorAccess access;
+    private final MeetingFloors floors;
+    private final AttendanceJournalService journal;
     private final DeskViews views;
 
-    DeskResource(FloorAccess access, Floors floors, JournalService journal, DeskViews views) {
+    DeskResource(
+            MeetingFloorAccess access,
+            MeetingFloors floors,
+            AttendanceJournalService journal,
+            DeskViews views) {
         this.access = access;
         this.floors = floors;
         this.journal = journal;
@@ -116,7 +120,7 @@ public class DeskResource {
     @Problems("journal-full")
     public Response confirm(
             @PathParam("id") UUID meetingId, @NotNull @Valid ProxyConfirmationRequest request) {
-        FloorState floor = access.requireOfficer(meetingId);
+        MeetingFloorState floor = access.requireOfficer(meetingId);
         return UncachedResponses.ok(
                 views.desk(
                         Boolean.TRUE.equals(request.discard())

@@ -2,7 +2,7 @@ package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
-import com.rechain.dao.voting.meeting.desk.journal.DeskAct;
+import com.rechain.dao.voting.meeting.desk.journal.JournalAction;
 import com.rechain.dao.voting.meeting.register.FloorAttendance;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +43,7 @@ public record DeskView(
                     @Nullable UUID onlyBy,
             @Schema(description = "Whether it has discarded a correction of this kind")
                     boolean discards) {
-        static DeskLastAct of(DeskAct act) {
+        static DeskLastAct of(JournalAction act) {
             JournalEntry main = act.main();
             return new DeskLastAct(
                     main.number(),

@@ -1,14 +1,14 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
-import com.rechain.dao.voting.meeting.desk.journal.DeskAct;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.meeting.desk.journal.JournalAction;
 import com.rechain.dao.voting.meeting.desk.journal.Latecomers;
 import com.rechain.dao.voting.meeting.desk.journal.UncountedProxy;
 import com.rechain.dao.voting.meeting.desk.journal.VotePeriod;
-import com.rechain.dao.voting.meeting.register.Registers;
+import com.rechain.dao.voting.meeting.register.MemberRegisterCache;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,16 +26,16 @@ class DeskViews {
     /** Limits the response size in large meetings. Older actions are in the journal view. */
     private static final int MAX_RECENT_ACTS = 200;
 
-    private final Registers registers;
+    private final MemberRegisterCache registers;
     private final Latecomers latecomers;
 
-    DeskViews(Registers registers, Latecomers latecomers) {
+    DeskViews(MemberRegisterCache registers, Latecomers latecomers) {
         this.latecomers = latecomers;
         this.registers = registers;
     }
 
-    DeskView desk(FloorState floor) {
-        DeskState desk = floor.desk();
+    DeskView desk(MeetingFloorState floor) {
+        CheckInDeskState desk = floor.desk();
         return new DeskView(
                 desk.size(),
                 desk.present().stream().sorted().toList(),
@@ -46,13 +46,13 @@ class DeskViews {
                 VotePeriod.undecided(floor)
                         .map(vote ->
                                 new DeskView.DeskLatecomers(
-                                        vote.proposalId(), latecomers.of(desk, vote)))
+                                        vote.proposalId(), latecomers.find(desk, vote)))
                         .orElse(null));
     }
 
-    private static List<DeskView.DeskLastAct> recent(DeskState desk) {
+    private static List<DeskView.DeskLastAct> recent(CheckInDeskState desk) {
         Set<UUID> seen = new HashSet<>();
-        return DeskAct.allOf(desk).reversed().stream()
+        return JournalAction.allOf(desk).reversed().stream()
                 .filter(act -> seen.add(act.memberId()))
                 .limit(MAX_RECENT_ACTS)
                 .map(DeskView.DeskLastAct::of)
@@ -63,8 +63,8 @@ class DeskViews {
      * A member's own view. It includes the names of their proxy partners, because the member list
      * may be hidden from them. Former members are left out.
      */
-    MyFloorView mine(FloorState floor, UUID memberId) {
-        DeskState desk = floor.desk();
+    MyFloorView mine(MeetingFloorState floor, UUID memberId) {
+        CheckInDeskState desk = floor.desk();
         List<JournalEntry> proxies =
                 desk.proxies().stream()
                         .filter(proxy -> parties(proxy).anyMatch(memberId::equals))
@@ -92,7 +92,7 @@ class DeskViews {
                 holder,
                 givers,
                 desk.size(),
-                DeskState.bucketOf(memberId),
+                CheckInDeskState.bucketOf(memberId),
                 UncountedProxy.of(floor, memberId, people.keySet()).orElse(null));
     }
 

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.tally.meeting.JournalLine;
-import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A meeting's log of check-ins, check-outs and proxies in the API, in the order of entry. */
 @Schema(name = "FloorJournal")
 public record JournalView(List<Line> lines) {
-    static JournalView of(DeskState desk) {
+    static JournalView of(CheckInDeskState desk) {
         return new JournalView(
                 desk.entries().stream()
                         .filter(entry -> !entry.isPending())

@@ -2,9 +2,9 @@ package com.rechain.dao.voting.meeting.desk;
 
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -36,12 +36,16 @@ import org.jspecify.annotations.Nullable;
 @Problems("forbidden: you are no member")
 @Problems("not-found: no such meeting, or you may not see it")
 public class MyFloorResource {
-    private final FloorAccess access;
-    private final Floors floors;
-    private final JournalService journal;
+    private final MeetingFloorAccess access;
+    private final MeetingFloors floors;
+    private final AttendanceJournalService journal;
     private final DeskViews views;
 
-    MyFloorResource(FloorAccess access, Floors floors, JournalService journal, DeskViews views) {
+    MyFloorResource(
+            MeetingFloorAccess access,
+            MeetingFloors floors,
+            AttendanceJournalService journal,
+            DeskViews views) {
         this.access = access;
         this.floors = floors;
         this.journal = journal;
@@ -124,7 +128,7 @@ public class MyFloorResource {
                         new JournalRequest(kind, memberId, holderId, null, null, null)));
     }
 
-    private Response response(FloorState floor) {
+    private Response response(MeetingFloorState floor) {
         return UncachedResponses.ok(views.mine(floor, access.userId()));
     }
 }

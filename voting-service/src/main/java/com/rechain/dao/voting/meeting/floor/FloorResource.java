@@ -4,7 +4,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
@@ -26,20 +26,20 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 @Problems("not-found: no such meeting, or you may not see it")
 public class FloorResource {
-    private final FloorAccess access;
-    private final FloorReads reads;
+    private final MeetingFloorAccess access;
+    private final MeetingFloorReads reads;
 
     /** Coalesces polls, so that all clients share one connection if the venue blocks streams. */
-    private final LoadingCache<UUID, SharedRead<FloorView>> polls;
+    private final LoadingCache<UUID, CoalescedRead<FloorView>> polls;
 
-    FloorResource(FloorAccess access, FloorReads reads) {
+    FloorResource(MeetingFloorAccess access, MeetingFloorReads reads) {
         this.access = access;
         this.reads = reads;
         polls =
                 Caffeine.newBuilder()
                         .executor(Runnable::run)
                         .weakValues()
-                        .build(id -> new SharedRead<>(() -> reads.view(id)));
+                        .build(id -> new CoalescedRead<>(() -> reads.view(id)));
     }
 
     /** The voters who are checked in and have not voted. */
@@ -65,6 +65,7 @@ public class FloorResource {
     @Problems("forbidden: you are no officer, owner or admin")
     public Response missing(@PathParam("id") UUID meetingId) {
         return UncachedResponses.ok(
-                new MissingVoters(reads.missing(access.requireOfficerOrAdmin(meetingId).id())));
+                new MissingVoters(
+                        reads.missingVoters(access.requireOfficerOrAdmin(meetingId).id())));
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.counting.archive.auditor.AuditAccess;
-import com.rechain.dao.voting.counting.archive.auditor.AuditPeople;
+import com.rechain.dao.voting.counting.archive.auditor.AuditDataClient;
 import com.rechain.dao.voting.counting.archive.auditor.AuditedName;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.constraints.Min;
@@ -40,14 +40,14 @@ import org.jspecify.annotations.Nullable;
 @Problems("unavailable: repeat the request after Retry-After")
 public class AuditedMeetingResource {
     private final AuditAccess access;
-    private final AuditPeople people;
+    private final AuditDataClient people;
     private final MeetingRecordService records;
     private final MeetingArchives archives;
     private final ObjectMapper json;
 
     AuditedMeetingResource(
             AuditAccess access,
-            AuditPeople people,
+            AuditDataClient people,
             MeetingRecordService records,
             MeetingArchives archives,
             ObjectMapper json) {
@@ -90,10 +90,10 @@ public class AuditedMeetingResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID meetingId) {
-        FloorState floor = access.meeting(secret, meetingId);
+        MeetingFloorState floor = access.meeting(secret, meetingId);
         ObjectNode meeting = json.valueToTree(floor.meeting());
         meeting.withObjectProperty("details").putNull("joining");
-        MeetingRecord record = records.of(floor);
+        MeetingRecord record = records.collect(floor);
         return UncachedResponses.ok(
                 new MinutesView(
                         meeting,

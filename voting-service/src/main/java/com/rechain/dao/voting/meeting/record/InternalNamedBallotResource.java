@@ -5,8 +5,8 @@ import com.rechain.dao.platform.http.internal.InternalOnly;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.BallotBoxes;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.overview.voters.InternalMissingVoterResource;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -31,11 +31,11 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @RunOnVirtualThread
 public class InternalNamedBallotResource {
 
-    private final Floors floors;
-    private final Boxes boxes;
+    private final MeetingFloors floors;
+    private final BallotBoxes boxes;
     private final Primary primary;
 
-    InternalNamedBallotResource(Floors floors, Boxes boxes, Primary primary) {
+    InternalNamedBallotResource(MeetingFloors floors, BallotBoxes boxes, Primary primary) {
         this.floors = floors;
         this.boxes = boxes;
         this.primary = primary;

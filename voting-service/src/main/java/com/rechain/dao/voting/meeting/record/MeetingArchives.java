@@ -8,8 +8,8 @@ import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.record.ArchiveFile;
 import com.rechain.dao.tally.record.ArchivePage;
 import com.rechain.dao.tally.record.VoteRecord;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.BallotBoxes;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
 import com.rechain.dao.voting.counting.archive.ArchiveTitles;
 import com.rechain.dao.voting.counting.archive.ArchiveWriter;
@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
 class MeetingArchives {
 
     private final VoteArchives archives;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final PrimaryFirstReads reads;
     private final ArchiveTitles archiveTitles;
 
     MeetingArchives(
             VoteArchives archives,
-            Boxes boxes,
+            BallotBoxes boxes,
             PrimaryFirstReads reads,
             ArchiveTitles archiveTitles) {
         this.archiveTitles = archiveTitles;
@@ -54,22 +54,23 @@ class MeetingArchives {
 
     /** The data prepared before an archive is sent; {@code decided} has the votes with a result. */
     public record Content(
-            FloorState floor,
+            MeetingFloorState floor,
             Map<UUID, VoteArchives.Content> decided,
-            VoteArchives.Anchor anchor) {}
+            VoteArchives.ArchiveCheckpoint anchor) {}
 
     /** The notes, byte for byte as the log commits to them. */
     public static String notes(Meeting meeting) {
         return CanonicalJson.text(meeting.notesJson());
     }
 
-    public Response download(FloorState floor, long since) {
+    public Response download(MeetingFloorState floor, long since) {
         Meeting meeting = floor.meeting();
         return prepare(floor, since)
                 .map(content ->
                         ArchiveResponses.download(
                                 meeting.id(),
-                                archiveTitles.of(meeting.spaceId(), meeting.details().title()),
+                                archiveTitles.withSpaceName(
+                                        meeting.spaceId(), meeting.details().title()),
                                 output -> write(content, output)))
                 .orElseGet(ArchiveResponses::notLoggedYet);
     }
@@ -78,12 +79,12 @@ class MeetingArchives {
      * Waits a moment for the minutes and the results to get their positions in the log; empty if
      * they do not.
      */
-    public Optional<Content> prepare(FloorState floor, long since) {
+    public Optional<Content> prepare(MeetingFloorState floor, long since) {
         Map<UUID, VoteRecord.Kind> last =
                 new HashMap<>(Map.of(floor.meeting().id(), VoteRecord.Kind.MINUTES));
-        List<VoteArchives.Subject> decided = new ArrayList<>();
+        List<VoteArchives.VoteToArchive> decided = new ArrayList<>();
         for (MeetingVote vote : floor.meeting().votes()) {
-            Optional<VoteArchives.Subject> result = result(vote.proposalId());
+            Optional<VoteArchives.VoteToArchive> result = result(vote.proposalId());
             result.ifPresent(decided::add);
             last.put(
                     vote.proposalId(),
@@ -137,18 +138,18 @@ class MeetingArchives {
     }
 
     private Map<UUID, VoteArchives.Content> contents(
-            List<VoteArchives.Subject> decided, VoteArchives.Anchor anchor) {
+            List<VoteArchives.VoteToArchive> decided, VoteArchives.ArchiveCheckpoint anchor) {
         return decided.stream()
                 .collect(
                         Collectors.toMap(
-                                VoteArchives.Subject::proposalId,
+                                VoteArchives.VoteToArchive::proposalId,
                                 result -> archives.content(result, anchor)));
     }
 
-    private Optional<VoteArchives.Subject> result(UUID proposalId) {
+    private Optional<VoteArchives.VoteToArchive> result(UUID proposalId) {
         return reads.read(connection -> ResultRows.find(connection, proposalId))
                 .map(result ->
-                        VoteArchives.Subject.certified(
+                        VoteArchives.VoteToArchive.certified(
                                 boxes.find(proposalId).orElseThrow(), result));
     }
 }

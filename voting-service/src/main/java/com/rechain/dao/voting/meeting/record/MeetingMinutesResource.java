@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.openapi.Problems;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.counting.archive.auditor.AuditPeople;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.counting.archive.auditor.AuditDataClient;
 import com.rechain.dao.voting.counting.archive.auditor.AuditView;
 import com.rechain.dao.voting.counting.archive.auditor.AuditedName;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import com.rechain.dao.voting.secret.decryption.SecretVoteView.KeyHolder;
 import com.rechain.dao.voting.secret.decryption.SecretVotes;
 import io.quarkus.security.Authenticated;
@@ -42,21 +42,21 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @RunOnVirtualThread
 public class MeetingMinutesResource {
-    private final FloorAccess access;
-    private final Floors floors;
+    private final MeetingFloorAccess access;
+    private final MeetingFloors floors;
     private final MeetingRecordService records;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final SecretVotes secretVotes;
-    private final AuditPeople people;
+    private final AuditDataClient people;
     private final ObjectMapper json;
 
     MeetingMinutesResource(
-            FloorAccess access,
-            Floors floors,
+            MeetingFloorAccess access,
+            MeetingFloors floors,
             MeetingRecordService records,
-            Boxes boxes,
+            BallotBoxes boxes,
             SecretVotes secretVotes,
-            AuditPeople people,
+            AuditDataClient people,
             ObjectMapper json) {
         this.access = access;
         this.floors = floors;
@@ -97,9 +97,9 @@ public class MeetingMinutesResource {
     @Problems("not-found: no such meeting, or you may not see it")
     @Problems("unavailable: repeat the request after Retry-After")
     public Response facts(@PathParam("id") UUID meetingId) {
-        FloorState floor = floors.read(access.requireMember(meetingId).id()).orElseThrow();
+        MeetingFloorState floor = floors.read(access.requireMember(meetingId).id()).orElseThrow();
         Meeting meeting = floor.meeting();
-        MeetingRecord record = records.of(floor);
+        MeetingRecord record = records.collect(floor);
         Map<UUID, List<KeyHolder>> trustees =
                 meeting.votes().stream()
                         .flatMap(vote -> boxes.find(vote.proposalId()).stream())

@@ -5,10 +5,10 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.counting.archive.ArchiveResponses;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import com.rechain.dao.voting.meeting.request.OfficerText;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -41,15 +41,15 @@ import org.jspecify.annotations.Nullable;
 @Problems("not-found: no such meeting, or you may not see it")
 public class MeetingRecordResource {
 
-    private final FloorAccess access;
-    private final Floors floors;
+    private final MeetingFloorAccess access;
+    private final MeetingFloors floors;
     private final MinutesLifecycle minutes;
     private final MeetingRecordService records;
     private final MeetingArchives archives;
 
     MeetingRecordResource(
-            FloorAccess access,
-            Floors floors,
+            MeetingFloorAccess access,
+            MeetingFloors floors,
             MinutesLifecycle minutes,
             MeetingRecordService records,
             MeetingArchives archives) {
@@ -73,7 +73,7 @@ public class MeetingRecordResource {
     @Problems("forbidden: you are no member")
     public Response record(@PathParam("id") UUID meetingId) {
         return UncachedResponses.ok(
-                records.of(floors.read(access.requireMember(meetingId).id()).orElseThrow()));
+                records.collect(floors.read(access.requireMember(meetingId).id()).orElseThrow()));
     }
 
     @POST
@@ -90,7 +90,7 @@ public class MeetingRecordResource {
     @Problems({"vote-undecided: a vote has no outcome yet", "meeting-state: it was called off"})
     public Response finish(@PathParam("id") UUID meetingId) {
         return UncachedResponses.ok(
-                records.of(minutes.finish(access.requireLeader(meetingId), access.userId())));
+                records.collect(minutes.finish(access.requireLeader(meetingId), access.userId())));
     }
 
     /** A text for the finished minutes. */
@@ -113,7 +113,7 @@ public class MeetingRecordResource {
     @Problems({"meeting-state: the minutes are not finished", "meeting-full"})
     public Response add(@PathParam("id") UUID meetingId, @NotNull AddendumRequest request) {
         return UncachedResponses.ok(
-                records.of(
+                records.collect(
                         minutes.addAddendum(
                                 access.requireLeader(meetingId),
                                 access.userId(),
@@ -145,7 +145,7 @@ public class MeetingRecordResource {
                                     "The size of an earlier checkpoint. The archive then proves that the log continues it.")
                     @Min(0)
                     @Nullable Long since) {
-        FloorState floor = floors.read(access.requireReader(meetingId).id()).orElseThrow();
+        MeetingFloorState floor = floors.read(access.requireReader(meetingId).id()).orElseThrow();
         Meeting meeting = floor.meeting();
         if (meeting.isRehearsal()) {
             throw floor.refusal("A rehearsal has no archive.");

@@ -8,14 +8,14 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.tally.record.VoteRecord;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.box.paper.ConfirmedTellerSheet;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.StoredResult;
 import com.rechain.dao.voting.log.store.LogRecordRows;
@@ -37,19 +37,20 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class MeetingRecordService {
 
-    private final Floors floors;
-    private final Boxes boxes;
+    private final MeetingFloors floors;
+    private final BallotBoxes boxes;
     private final Primary primary;
     private final MinutesLifecycle minutes;
 
-    MeetingRecordService(Floors floors, Boxes boxes, Primary primary, MinutesLifecycle minutes) {
+    MeetingRecordService(
+            MeetingFloors floors, BallotBoxes boxes, Primary primary, MinutesLifecycle minutes) {
         this.floors = floors;
         this.boxes = boxes;
         this.primary = primary;
         this.minutes = minutes;
     }
 
-    MeetingRecord of(FloorState floor) {
+    MeetingRecord collect(MeetingFloorState floor) {
         Meeting meeting = floor.meeting();
         MeetingRecord.MinutesSeal seal = minutes.ensureSealed(meeting).orElse(null);
         List<String> addenda = minutes.addenda(meeting);
@@ -110,7 +111,7 @@ class MeetingRecordService {
                 part.heldAt(),
                 part.excluded(),
                 attended.map(MeetingRecord.VoteAttendance::of).orElse(null),
-                result.isPresent() ? ConfirmedSheet.count(connection, box) : null,
+                result.isPresent() ? ConfirmedTellerSheet.count(connection, box) : null,
                 ids(attended, "removedRows"),
                 ids(attended, "waivedBy"));
     }

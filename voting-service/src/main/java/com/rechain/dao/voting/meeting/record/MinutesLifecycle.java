@@ -9,11 +9,11 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.json.StrictJson;
 import com.rechain.dao.tally.record.MeetingRecords;
 import com.rechain.dao.tally.record.VoteRecord;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.box.meeting.StepRecords;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import com.rechain.dao.voting.log.store.LogRecordRows;
-import com.rechain.dao.voting.meeting.floor.OutcomeReports;
+import com.rechain.dao.voting.meeting.floor.OutcomeReporter;
 import com.rechain.dao.voting.meeting.vote.MeetingLogOrder;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -33,15 +33,15 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @ApplicationScoped
 class MinutesLifecycle {
 
-    private final Floors floors;
-    private final OutcomeReports outcomes;
+    private final MeetingFloors floors;
+    private final OutcomeReporter outcomes;
     private final MeetingsApi meetings;
     private final MeetingLogOrder order;
     private final Primary primary;
 
     MinutesLifecycle(
-            Floors floors,
-            OutcomeReports outcomes,
+            MeetingFloors floors,
+            OutcomeReporter outcomes,
             @RestClient MeetingsApi meetings,
             MeetingLogOrder order,
             Primary primary) {
@@ -57,13 +57,13 @@ class MinutesLifecycle {
      *
      * @throws ProblemException if proposal-service refuses
      */
-    FloorState finish(FloorState floor, UUID officer) {
+    MeetingFloorState finish(MeetingFloorState floor, UUID officer) {
         outcomes.report(floor);
         return floors.store(meetings.finish(floor.id(), new MeetingsApi.Act(officer)));
     }
 
     /** Adds an addendum. Logs the minutes first; storing the new copy then logs the addendum. */
-    FloorState addAddendum(FloorState floor, UUID officer, String text) {
+    MeetingFloorState addAddendum(MeetingFloorState floor, UUID officer, String text) {
         ensureSealed(floor.meeting());
         return floors.store(meetings.add(floor.id(), new MeetingsApi.Addendum(officer, text)));
     }
@@ -77,7 +77,7 @@ class MinutesLifecycle {
                 .call(connection ->
                         LogRecordRows.documents(
                                 connection,
-                                StepRecords.addendaId(meeting.id()),
+                                MeetingStepRecords.addendaId(meeting.id()),
                                 VoteRecord.Kind.MINUTES))
                 .stream()
                 .sorted(
@@ -107,7 +107,7 @@ class MinutesLifecycle {
     }
 
     private Optional<String> log(Connection connection, UUID meetingId) throws SQLException {
-        FloorState floor = floors.lock(connection, meetingId);
+        MeetingFloorState floor = floors.lock(connection, meetingId);
         if (logged(connection, meetingId).isEmpty()) {
             MeetingStep finished =
                     floor.meeting().step(MeetingStep.StepKind.FINISHED).orElseThrow();

@@ -9,10 +9,10 @@ import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.box.meeting.StepRecords;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Set;
@@ -59,13 +59,16 @@ class RehearsalEventHandler implements EventHandler {
 
     private static final int ROWS_PER_STATEMENT = 1_000;
 
-    private final Floors floors;
+    private final MeetingFloors floors;
     private final Primary primary;
     private final Invalidations invalidations;
     private final EventPayloads payloads;
 
     RehearsalEventHandler(
-            Floors floors, Primary primary, Invalidations invalidations, EventPayloads payloads) {
+            MeetingFloors floors,
+            Primary primary,
+            Invalidations invalidations,
+            EventPayloads payloads) {
         this.floors = floors;
         this.primary = primary;
         this.invalidations = invalidations;
@@ -81,7 +84,7 @@ class RehearsalEventHandler implements EventHandler {
 
     /** Runs without a transaction, because the rows are in several shards. */
     @Override
-    public boolean handleAlone(Event event) {
+    public boolean handleWithoutTransaction(Event event) {
         handle(event);
         return true;
     }
@@ -92,7 +95,7 @@ class RehearsalEventHandler implements EventHandler {
         if (meetingId == null) {
             throw new PoisonEventException("it has no meetingId");
         }
-        floors.copy(meetingId).filter(Meeting::isRehearsal).ifPresent(this::delete);
+        floors.findStoredCopy(meetingId).filter(Meeting::isRehearsal).ifPresent(this::delete);
     }
 
     /** Deletes the meeting's copy last: it lists the votes, so a retry can find the rest. */
@@ -100,15 +103,15 @@ class RehearsalEventHandler implements EventHandler {
         for (MeetingVote vote : rehearsal.votes()) {
             UUID voteId = vote.proposalId();
             VOTE_TABLES.forEach(table -> deleteByProposal(table, voteId));
-            invalidations.now(List.of(Boxes.tag(voteId), VoteChanges.tag(voteId)));
+            invalidations.now(List.of(BallotBoxes.tag(voteId), VoteChanges.tag(voteId)));
         }
         UUID id = rehearsal.id();
         deleteByProposal("log_record", id);
-        deleteByProposal("log_record", StepRecords.addendaId(id));
+        deleteByProposal("log_record", MeetingStepRecords.addendaId(id));
         deleteByProposal("auditor_link", id);
         MEETING_TABLES.forEach(
                 table -> deleteAll("DELETE FROM " + table + " WHERE meeting_id = ? LIMIT ?", id));
-        invalidations.now(List.of(Floors.tag(id)));
+        invalidations.now(List.of(MeetingFloors.tag(id)));
     }
 
     private void deleteByProposal(String table, UUID id) {

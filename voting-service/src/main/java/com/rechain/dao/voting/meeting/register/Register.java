@@ -12,7 +12,7 @@ import com.rechain.dao.tally.outcome.Eligible;
 import com.rechain.dao.tally.rules.QuorumRule;
 import com.rechain.dao.tally.rules.Rules;
 import com.rechain.dao.tally.rules.SystemName;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.UUID;
  */
 record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale) {
     /** The current attendance. It counts people if every item gives each member one vote. */
-    FloorAttendance attendance(FloorState floor) {
+    FloorAttendance attendance(MeetingFloorState floor) {
         boolean isOneEach = isOneVoteEach(floor.meeting());
         WeightScale shown = isOneEach ? WeightScale.PLAIN : scale;
         Map<UUID, BigInteger> own = new HashMap<>();
@@ -38,7 +38,8 @@ record Register(Map<UUID, ElectorateApi.RegisterEntry> people, WeightScale scale
                 new Eligible(
                         own.values().stream().reduce(BigInteger.ZERO, BigInteger::add),
                         own.values().stream().filter(weight -> weight.signum() > 0).count());
-        Attendance attending = Attendance.of(own, floor.desk().holders(), floor.desk().present());
+        Attendance attending =
+                Attendance.of(own, floor.desk().proxyHolders(), floor.desk().present());
         int shift = floor.meeting().weightDecimals() - shown.decimals();
         Optional<QuorumNeed> need =
                 quorum(floor.meeting()).flatMap(rule -> QuorumNeed.of(rule, all, shift));

@@ -7,7 +7,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.access.UncachedResponses;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -38,10 +38,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Problems("sheet-closed: the meeting is not postal, or has no paper")
 public class PaperLetterResource {
 
-    private final FloorAccess access;
+    private final MeetingFloorAccess access;
     private final PaperLetters letters;
 
-    PaperLetterResource(FloorAccess access, PaperLetters letters) {
+    PaperLetterResource(MeetingFloorAccess access, PaperLetters letters) {
         this.access = access;
         this.letters = letters;
     }
@@ -77,7 +77,7 @@ public class PaperLetterResource {
 
     private Response runAndRespond(
             Meeting meeting, UUID memberId, Supplier<Optional<Problem>> step) {
-        return SheetRefusals.when(
+        return TellerSheetRefusals.when(
                         meeting.details().form() != MeetingForm.POSTAL
                                 || !meeting.details().paper(),
                         VotingProblem.SHEET_CLOSED,

@@ -5,16 +5,16 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.ConfirmedTellerSheet;
 import com.rechain.dao.voting.box.paper.Sheet;
-import com.rechain.dao.voting.box.paper.SheetEdit;
-import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.TellerSheetEdit;
+import com.rechain.dao.voting.box.paper.TellerSheetRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 class PaperLetters {
 
     private final Primary primary;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final InviteeService invitees;
 
-    PaperLetters(Primary primary, Boxes boxes, InviteeService invitees) {
+    PaperLetters(Primary primary, BallotBoxes boxes, InviteeService invitees) {
         this.primary = primary;
         this.boxes = boxes;
         this.invitees = invitees;
@@ -90,14 +90,15 @@ class PaperLetters {
                                 "twice",
                                 "The letter names this vote twice."));
             } else {
-                Sheet.Line line = SheetCheck.line(box, memberId, wanted.choice(), place, errors);
+                Sheet.Line line =
+                        TellerSheetCheck.line(box, memberId, wanted.choice(), place, errors);
                 PaperLetterRequest.SeenChoice read = wanted.replaces();
                 Change change =
                         new Change(
                                 line,
                                 read == null
                                         ? null
-                                        : SheetCheck.line(
+                                        : TellerSheetCheck.line(
                                                 box,
                                                 memberId,
                                                 read.choice(),
@@ -108,7 +109,7 @@ class PaperLetters {
                 }
             }
         }
-        return SheetRefusals.of(errors).or(() -> storeAll(changed, officer));
+        return TellerSheetRefusals.unlessValid(errors).or(() -> storeAll(changed, officer));
     }
 
     /**
@@ -123,7 +124,7 @@ class PaperLetters {
             return false;
         }
         if (stored.isEmpty()) {
-            errors.add(SheetCheck.notInElectorate(field));
+            errors.add(TellerSheetCheck.notInElectorate(field));
         } else if (!stored.get().editable()) {
             errors.add(closed(field));
         } else if (change.overwrites(stored.get().choice())) {
@@ -137,7 +138,7 @@ class PaperLetters {
         changed.forEach((proposalId, change) ->
                 primary.transact(connection -> store(connection, proposalId, change, officer))
                         .ifPresent(errors::add));
-        return SheetRefusals.of(errors);
+        return TellerSheetRefusals.unlessValid(errors);
     }
 
     private static Optional<FieldError> store(
@@ -145,25 +146,25 @@ class PaperLetters {
             throws SQLException {
         Sheet.Line line = change.line();
         BoxStatus status = BoxRows.lock(connection, proposalId).orElseThrow();
-        Sheet sheet = SheetRows.find(connection, proposalId);
+        Sheet sheet = TellerSheetRows.find(connection, proposalId);
         if (!isEditable(status, sheet)) {
             return Optional.of(closed("choices"));
         }
         List<Sheet.Line> stored =
-                SheetRows.lineOf(connection, proposalId, line.voterId()).stream().toList();
+                TellerSheetRows.lineOf(connection, proposalId, line.voterId()).stream().toList();
         if (change.overwrites(stored.isEmpty() ? null : stored.getFirst().choice())) {
             return Optional.of(overwritten("choices"));
         }
         List<Sheet.Line> wanted = line.choice() == null ? List.of() : List.of(line);
         if (wanted.size() > stored.size()
-                && SheetRows.size(connection, proposalId) >= Sheet.MAX_ROWS) {
-            return Optional.of(SheetCheck.tooManyRows("choices"));
+                && TellerSheetRows.size(connection, proposalId) >= Sheet.MAX_ROWS) {
+            return Optional.of(TellerSheetCheck.tooManyRows("choices"));
         }
-        SheetEdit edit = SheetEdit.of(sheet, stored, wanted, officer);
+        TellerSheetEdit edit = TellerSheetEdit.of(sheet, stored, wanted, officer);
         // Another officer may have entered the same row since the check.
         if (edit.corrects() || wanted.size() > stored.size()) {
-            SheetRows.replace(connection, proposalId, line.voterId(), edit);
-            SheetRows.put(
+            TellerSheetRows.replace(connection, proposalId, line.voterId(), edit);
+            TellerSheetRows.put(
                     connection, proposalId, sheet.editedBy(officer, false, null, edit.corrects()));
         }
         return Optional.empty();
@@ -197,22 +198,22 @@ class PaperLetters {
         }
         BoxStatus status = BoxRows.status(connection, proposalId).orElseThrow();
         boolean isCounted =
-                SheetRefusals.isFinal(status)
-                        && ConfirmedSheet.find(connection, box)
+                TellerSheetRefusals.isFinal(status)
+                        && ConfirmedTellerSheet.find(connection, box)
                                 .filter(sheet -> sheet.voters().contains(memberId))
                                 .isPresent();
         return Optional.of(
                 new PaperLetter.LetterChoice(
                         proposalId,
-                        SheetRows.lineOf(connection, proposalId, memberId)
+                        TellerSheetRows.lineOf(connection, proposalId, memberId)
                                 .map(Sheet.Line::choice)
                                 .orElse(null),
                         entry.get().hasBallot() && !isCounted,
-                        isEditable(status, SheetRows.find(connection, proposalId))));
+                        isEditable(status, TellerSheetRows.find(connection, proposalId))));
     }
 
     private static boolean isEditable(BoxStatus status, Sheet sheet) {
-        return !SheetRefusals.isFinal(status) && sheet.urn() == null;
+        return !TellerSheetRefusals.isFinal(status) && sheet.urn() == null;
     }
 
     private static FieldError overwritten(String field) {

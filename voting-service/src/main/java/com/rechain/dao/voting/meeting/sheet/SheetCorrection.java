@@ -21,7 +21,7 @@ public record SheetCorrection(
         @Schema(description = "Whether the voter has no row now") boolean removed) {
 
     /** The corrections to show. Omits rows that were restored, or changed by their own author. */
-    static List<SheetCorrection> allOf(SheetFacts facts) {
+    static List<SheetCorrection> allOf(TellerSheetFacts facts) {
         Map<UUID, Sheet.Line> rows =
                 facts.lines().stream().collect(Collectors.toMap(Sheet.Line::voterId, line -> line));
         return facts.corrections().stream()

@@ -4,13 +4,13 @@ import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -41,17 +41,17 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Problems("forbidden: you do not hold the office")
 public class SheetResource {
 
-    private final FloorAccess access;
-    private final Boxes boxes;
-    private final SheetService sheets;
-    private final SheetLifecycle steps;
+    private final MeetingFloorAccess access;
+    private final BallotBoxes boxes;
+    private final TellerSheetService sheets;
+    private final TellerSheetLifecycle steps;
     private final InviteeService invitees;
 
     SheetResource(
-            FloorAccess access,
-            Boxes boxes,
-            SheetService sheets,
-            SheetLifecycle steps,
+            MeetingFloorAccess access,
+            BallotBoxes boxes,
+            TellerSheetService sheets,
+            TellerSheetLifecycle steps,
             InviteeService invitees) {
         this.access = access;
         this.boxes = boxes;
@@ -166,15 +166,15 @@ public class SheetResource {
 
     /** Runs a step, and responds with its error or with the updated sheet. */
     private Response runAndRespond(
-            FloorState floor,
+            MeetingFloorState floor,
             UUID proposalId,
-            BiFunction<Box, FloorState, Optional<Problem>> step) {
+            BiFunction<Box, MeetingFloorState, Optional<Problem>> step) {
         Box box =
                 floor.meeting().vote(proposalId).flatMap(_ -> boxes.find(proposalId)).orElse(null);
         if (box == null) {
             return CacheableResponses.noProposal();
         }
-        return SheetRefusals.when(
+        return TellerSheetRefusals.when(
                         !box.rules().allowsPaper(),
                         VotingProblem.SHEET_CLOSED,
                         "The notice of this meeting does not allow paper.")

@@ -88,9 +88,9 @@ public record SheetView(
                                     "Whether the voter has a ballot of their own, which counts instead")
                     boolean setAside) {}
 
-    static SheetView of(SheetFacts facts) {
+    static SheetView of(TellerSheetFacts facts) {
         Sheet sheet = facts.sheet();
-        SheetCheck check = facts.check();
+        TellerSheetCheck check = facts.check();
         Rules rules = check.box().rules();
         Map<UUID, BigInteger> weights = check.weights(facts.lines());
         boolean awaited = facts.status().state() == BoxState.AWAITING_PAPER;
@@ -101,7 +101,7 @@ public record SheetView(
                 sheet.version(),
                 awaited,
                 awaited ? Sheet.dueAt(check.box(), facts.status()) : null,
-                sheet.hands(),
+                sheet.isShowOfHands(),
                 rules.isSecret(),
                 Urn.isPossible(rules),
                 sheet.enteredBy(),
@@ -116,7 +116,7 @@ public record SheetView(
                                                 .toString(),
                                         check.voted().contains(line.voterId())))
                         .toList(),
-                SheetCheck.sum(weights).toString(),
+                TellerSheetCheck.sum(weights).toString(),
                 UrnTotals.of(sheet.urn()),
                 isUrn && !weights.isEmpty() && weights.size() < ENOUGH_FOR_SECRECY,
                 facts.tooFewOnline(),
@@ -124,18 +124,18 @@ public record SheetView(
                 TotalsCorrection.of(facts));
     }
 
-    private static SheetState state(SheetFacts facts) {
+    private static SheetState state(TellerSheetFacts facts) {
         if (facts.confirmedBy() != null) {
             return SheetState.CONFIRMED;
         }
-        if (SheetRefusals.isFinal(facts.status())) {
+        if (TellerSheetRefusals.isFinal(facts.status())) {
             return SheetState.WAIVED;
         }
         return facts.sheet().handedOver() ? SheetState.HANDED_OVER : SheetState.DRAFT;
     }
 
-    private static List<SheetVoter> missing(SheetCheck check) {
-        Map<UUID, BigInteger> weights = new HashMap<>(check.own());
+    private static List<SheetVoter> missing(TellerSheetCheck check) {
+        Map<UUID, BigInteger> weights = new HashMap<>(check.ownWeights());
         Map<UUID, UUID> holders = new HashMap<>();
         for (Flow flow : check.flows()) {
             if (!check.voted().contains(flow.ownerId())) {
@@ -153,7 +153,7 @@ public record SheetView(
                                 id,
                                 String.valueOf(weights.get(id)),
                                 holders.get(id),
-                                String.valueOf(check.own().get(id))))
+                                String.valueOf(check.ownWeights().get(id))))
                 .toList();
     }
 }

@@ -13,13 +13,13 @@ public record TotalsCorrection(UrnTotals urn, UUID enteredBy, UUID changedBy) {
      * The earlier totals, or null. Comparing two totals can reveal a choice, so they are shown only
      * until the sheet is confirmed.
      */
-    static @Nullable TotalsCorrection of(SheetFacts facts) {
+    static @Nullable TotalsCorrection of(TellerSheetFacts facts) {
         SheetTotals totals = facts.sheet().totals();
         UrnTotals former = UrnTotals.of(totals.former());
         if (former == null
                 || Objects.equals(totals.former(), totals.urn())
                 || facts.tooFewOnline()
-                || SheetRefusals.isFinal(facts.status())) {
+                || TellerSheetRefusals.isFinal(facts.status())) {
             return null;
         }
         return new TotalsCorrection(

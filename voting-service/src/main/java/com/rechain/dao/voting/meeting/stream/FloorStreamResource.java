@@ -2,7 +2,7 @@ package com.rechain.dao.voting.meeting.stream;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.voting.meeting.access.FloorAccess;
+import com.rechain.dao.voting.meeting.access.MeetingFloorAccess;
 import com.rechain.dao.voting.meeting.floor.FloorView;
 import com.rechain.dao.voting.overview.stream.StreamOpener;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -26,16 +26,16 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "meetings")
 @RunOnVirtualThread
 public class FloorStreamResource {
-    private final FloorAccess access;
-    private final LiveFloors floors;
-    private final FloorEvents events;
+    private final MeetingFloorAccess access;
+    private final LiveMeetingFeeds floors;
+    private final MeetingFloorEvents events;
     private final StreamOpener streams;
     private final CurrentCaller caller;
 
     FloorStreamResource(
-            FloorAccess access,
-            LiveFloors floors,
-            FloorEvents events,
+            MeetingFloorAccess access,
+            LiveMeetingFeeds floors,
+            MeetingFloorEvents events,
             StreamOpener streams,
             CurrentCaller caller) {
         this.access = access;
@@ -63,7 +63,8 @@ public class FloorStreamResource {
     @Problems("too-many-requests: you have too many streams open")
     @Problems("unavailable: there are too many streams; try again after Retry-After")
     public Response stream(@PathParam("id") UUID meetingId, @Context RoutingContext request) {
-        FloorEvents.Reading first = floors.newest(access.requireReader(meetingId).id());
+        MeetingFloorEvents.FloorSnapshot first =
+                floors.newest(access.requireReader(meetingId).id());
         return streams.respond(
                 floors.after(first), request, caller.find(), events.encode(first), "");
     }

@@ -4,15 +4,15 @@ import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingPart;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.voting.VotingProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.CastResponse;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import com.rechain.dao.voting.box.kind.ForKind;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.kind.ForVoteKind;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.box.meeting.MeetingKind;
 import com.rechain.dao.voting.casting.BallotAuthorization;
 import com.rechain.dao.voting.casting.BallotRequest;
@@ -35,20 +35,20 @@ import org.jspecify.annotations.Nullable;
  * in a live meeting, checked in. An absence is confirmed on the primary before a ballot is refused.
  */
 @ApplicationScoped
-@ForKind(MeetingKind.class)
+@ForVoteKind(MeetingKind.class)
 class AttendanceAuthorization implements BallotAuthorization {
     private final BallotService casting;
     private final ProxyCheck proxies;
-    private final Floors floors;
-    private final Boxes boxes;
+    private final MeetingFloors floors;
+    private final BallotBoxes boxes;
     private final BallotReads ballots;
     private final ExecutorService virtualThreads;
 
     AttendanceAuthorization(
             BallotService casting,
             ProxyCheck proxies,
-            Floors floors,
-            Boxes boxes,
+            MeetingFloors floors,
+            BallotBoxes boxes,
             BallotReads ballots,
             @VirtualThreads ExecutorService virtualThreads) {
         this.casting = casting;
@@ -72,7 +72,7 @@ class AttendanceAuthorization implements BallotAuthorization {
             return CompletableFuture.completedStage(excluded());
         }
         UUID meetingId = meetingToAttend(cast);
-        if (meetingId == null || isCheckedIn(floors.known(meetingId), cast)) {
+        if (meetingId == null || isCheckedIn(floors.findInMemory(meetingId), cast)) {
             return casting.store(cast);
         }
         return CompletableFuture.supplyAsync(() -> refusal(cast), virtualThreads)
@@ -111,7 +111,7 @@ class AttendanceAuthorization implements BallotAuthorization {
 
     /** A retry of a stored ballot still gets its receipt after the voter has left. */
     private boolean isStored(SubmittedBallot cast) {
-        return ballots.mine(cast.box(), cast.voterId())
+        return ballots.findOwn(cast.box(), cast.voterId())
                 .filter(stored -> stored.current().hasSameContentAs(cast))
                 .isPresent();
     }
@@ -133,7 +133,7 @@ class AttendanceAuthorization implements BallotAuthorization {
         return part == null || part.form() == MeetingForm.POSTAL ? null : part.meetingId();
     }
 
-    private static boolean isCheckedIn(Optional<FloorState> floor, SubmittedBallot cast) {
+    private static boolean isCheckedIn(Optional<MeetingFloorState> floor, SubmittedBallot cast) {
         return floor.isPresent() && floor.get().desk().present().contains(cast.senderId());
     }
 }

@@ -12,12 +12,12 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.attendance.VoteRoll;
-import com.rechain.dao.voting.box.kind.ForKind;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.attendance.MeetingVoterRoll;
+import com.rechain.dao.voting.box.kind.ForVoteKind;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.box.meeting.MeetingKind;
 import com.rechain.dao.voting.box.paper.Sheet;
-import com.rechain.dao.voting.box.paper.SheetRows;
+import com.rechain.dao.voting.box.paper.TellerSheetRows;
 import com.rechain.dao.voting.box.paper.UncountedPaper;
 import com.rechain.dao.voting.counting.closing.VoteCloser;
 import com.rechain.dao.voting.counting.closing.VoteEnding;
@@ -35,18 +35,18 @@ import java.util.UUID;
 
 /** Ends a meeting's vote: waits for its paper ballots, if any, and logs who attended. */
 @ApplicationScoped
-@ForKind(MeetingKind.class)
+@ForVoteKind(MeetingKind.class)
 public class MeetingEnding implements VoteEnding {
     private final Primary primary;
 
-    private final Floors floors;
+    private final MeetingFloors floors;
     private final Outbox outbox;
     private final Invalidations invalidations;
     private final Clock clock;
 
     MeetingEnding(
             Primary primary,
-            Floors floors,
+            MeetingFloors floors,
             Outbox outbox,
             Invalidations invalidations,
             Clock clock) {
@@ -68,7 +68,7 @@ public class MeetingEnding implements VoteEnding {
     @Override
     public void cancelOverdue() {
         VoteCloser.forEachVote(
-                primary.call(SheetRows.overdue(clock.instant())::ids),
+                primary.call(TellerSheetRows.overdue(clock.instant())::ids),
                 proposalId ->
                         primary.transact(
                                 connection -> cancelIfAwaitingPaper(connection, proposalId)));
@@ -78,7 +78,7 @@ public class MeetingEnding implements VoteEnding {
             throws SQLException {
         UUID waivedBy = null;
         if (box.rules().allowsPaper()) {
-            Sheet sheet = SheetRows.find(connection, box.proposalId());
+            Sheet sheet = TellerSheetRows.find(connection, box.proposalId());
             if (!sheet.waived()) {
                 return move(connection, status, BoxState.AWAITING_PAPER);
             }
@@ -100,7 +100,7 @@ public class MeetingEnding implements VoteEnding {
             UncountedPaper uncounted)
             throws SQLException {
         Attendance attendance =
-                VoteRoll.read(connection, box).attendance(journal.journal(), status);
+                MeetingVoterRoll.read(connection, box).attendance(journal.journal(), status);
         LogRecordRows.append(
                 connection,
                 MeetingRecords.attended(
@@ -110,7 +110,7 @@ public class MeetingEnding implements VoteEnding {
                         uncounted.removedRows(),
                         uncounted.waivedBy()));
         if (box.rules().isSecret() && status.state() == BoxState.AWAITING_PAPER) {
-            SecretElectionRows.prolong(
+            SecretElectionRows.extendDeadline(
                     connection,
                     box.proposalId(),
                     Duration.between(status.endsAt(), clock.instant()).toDays());
@@ -138,6 +138,6 @@ public class MeetingEnding implements VoteEnding {
     private boolean move(Connection connection, BoxStatus status, BoxState next)
             throws SQLException {
         invalidations.afterCommit(List.of(VoteChanges.tag(status.proposalId())));
-        return BoxRows.move(connection, status.proposalId(), status.state(), next);
+        return BoxRows.changeState(connection, status.proposalId(), status.state(), next);
     }
 }

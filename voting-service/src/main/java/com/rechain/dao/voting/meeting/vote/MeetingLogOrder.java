@@ -16,8 +16,8 @@ import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.box.kind.PublicationOrder;
-import com.rechain.dao.voting.box.meeting.Floors;
-import com.rechain.dao.voting.log.store.LogPlacement;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
+import com.rechain.dao.voting.log.store.LogPositionWaiter;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Objects;
@@ -34,12 +34,16 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class MeetingLogOrder implements PublicationOrder {
-    private final Floors floors;
-    private final LogPlacement log;
+    private final MeetingFloors floors;
+    private final LogPositionWaiter log;
     private final Primary primary;
     private final Invalidations invalidations;
 
-    MeetingLogOrder(Floors floors, LogPlacement log, Primary primary, Invalidations invalidations) {
+    MeetingLogOrder(
+            MeetingFloors floors,
+            LogPositionWaiter log,
+            Primary primary,
+            Invalidations invalidations) {
         this.floors = floors;
         this.log = log;
         this.primary = primary;
@@ -60,7 +64,7 @@ public class MeetingLogOrder implements PublicationOrder {
         if (part != null) {
             UUID voteId = published.proposalId();
             beforePublishing(
-                    floors.withVote(part.meetingId(), voteId)
+                    floors.findWithVote(part.meetingId(), voteId)
                             .orElseThrow(MeetingLogOrder::notLoggedYet),
                     voteId);
         }
@@ -82,7 +86,7 @@ public class MeetingLogOrder implements PublicationOrder {
                         .flatMap(id -> meeting.vote(id).stream())
                         .toList();
         endAll(earlier);
-        awaitPlaces(meeting.id(), VoteRecord.Kind.OPENED);
+        awaitPositions(meeting.id(), VoteRecord.Kind.OPENED);
     }
 
     public void beforeMinutes(Meeting meeting) {
@@ -98,7 +102,8 @@ public class MeetingLogOrder implements PublicationOrder {
                 .filter(vote -> MeetingVote.CANCELED.equals(vote.outcome()))
                 .forEach(this::cancelBox);
         votes.forEach(vote ->
-                awaitPlaces(vote.proposalId(), VoteRecord.Kind.RESULT, VoteRecord.Kind.CANCELED));
+                awaitPositions(
+                        vote.proposalId(), VoteRecord.Kind.RESULT, VoteRecord.Kind.CANCELED));
     }
 
     private void cancelBox(MeetingVote vote) {
@@ -117,7 +122,7 @@ public class MeetingLogOrder implements PublicationOrder {
         }
     }
 
-    private void awaitPlaces(UUID id, VoteRecord.Kind... kinds) {
+    private void awaitPositions(UUID id, VoteRecord.Kind... kinds) {
         if (!log.awaitPositions(
                 id, List.of(kinds), () -> invalidations.now(List.of(VoteChanges.tag(id))))) {
             throw notLoggedYet();

@@ -2,8 +2,8 @@ package com.rechain.dao.voting.overview.myvotes;
 
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -20,19 +20,19 @@ class DelegateBallotReads {
             WHERE flow.owner_id = ? AND flow.proposal_id IN \
             """;
 
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final ReplicaReads reads;
 
-    DelegateBallotReads(Boxes boxes, ReplicaReads reads) {
+    DelegateBallotReads(BallotBoxes boxes, ReplicaReads reads) {
         this.boxes = boxes;
         this.reads = reads;
     }
 
     /** Runs no query unless one of the votes is a token vote with visible ballots. */
-    List<UUID> among(List<OpenVote> votes, UUID holderId) {
+    List<UUID> votedByDelegate(List<OpenVote> votes, UUID holderId) {
         Object[] ids =
                 votes.stream()
-                        .filter(OpenVote::isOfHolders)
+                        .filter(OpenVote::isTokenVote)
                         .flatMap(open -> boxes.find(open.vote().proposalId()).stream())
                         .filter(box -> !box.hidesUntilClose() && !box.rules().isSecret())
                         .map(Box::proposalId)

@@ -34,11 +34,11 @@ public class IneligibleVotes {
      *
      * @throws ProblemException {@code unavailable} if user-service does not answer
      */
-    List<IneligibleVote> of(UUID userId) {
-        return of(userId, members.spacesOf(userId).orElseThrow(IneligibleVotes::unavailable));
+    List<IneligibleVote> list(UUID userId) {
+        return list(userId, members.spacesOf(userId).orElseThrow(IneligibleVotes::unavailable));
     }
 
-    List<IneligibleVote> of(UUID userId, List<JoinedSpace> joined) {
+    List<IneligibleVote> list(UUID userId, List<JoinedSpace> joined) {
         Set<UUID> spaceIds = joined.stream().map(JoinedSpace::spaceId).collect(Collectors.toSet());
         return among(open.all(userId, joined, spaceIds, MAX_VOTES), joined);
     }
@@ -58,7 +58,7 @@ public class IneligibleVotes {
         PendingVote vote = open.vote();
         // Token holders vote without joining, so joining late is never their reason.
         Reason withoutEntry =
-                !open.isOfHolders() && joinedAt.isAfter(vote.startsAt())
+                !open.isTokenVote() && joinedAt.isAfter(vote.startsAt())
                         ? Reason.JOINED_LATER
                         : Reason.NO_WEIGHT;
         return new IneligibleVote(

@@ -39,6 +39,6 @@ public class IneligibleVotesResource {
     @APIResponse(responseCode = "200", description = "The votes")
     @Problems("unavailable: repeat the request after Retry-After")
     public IneligibleVoteList list() {
-        return new IneligibleVoteList(votes.of(caller.require().userId()));
+        return new IneligibleVoteList(votes.list(caller.require().userId()));
     }
 }

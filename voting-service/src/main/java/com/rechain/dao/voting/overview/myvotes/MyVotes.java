@@ -6,12 +6,12 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.ballot.ChoiceText;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -41,18 +41,18 @@ public class MyVotes {
     private static final Instant END_OF_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
     private final ReplicaReads reads;
-    private final Boxes boxes;
-    private final TitleLookup titles;
+    private final BallotBoxes boxes;
+    private final VoteTitleLookup titles;
     private final Clock clock;
 
-    MyVotes(ReplicaReads reads, Boxes boxes, TitleLookup titles, Clock clock) {
+    MyVotes(ReplicaReads reads, BallotBoxes boxes, VoteTitleLookup titles, Clock clock) {
         this.reads = reads;
         this.boxes = boxes;
         this.titles = titles;
         this.clock = clock;
     }
 
-    record Cast(
+    record BallotInVote(
             BoxStatus box,
             UUID spaceId,
             @Nullable String title,
@@ -65,11 +65,11 @@ public class MyVotes {
         }
     }
 
-    Page<MyVote> of(UUID voterId, int limit, @Nullable String cursor) {
+    Page<MyVote> list(UUID voterId, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Instant castAt = after == null ? END_OF_TIME : after.instant(0);
         UUID proposalId = after == null ? Ids.AFTER_ALL : after.uuid(1);
-        List<Cast> rows =
+        List<BallotInVote> rows =
                 reads.read(connection ->
                         Sql.of(CAST)
                                 .with(voterId, castAt, castAt, proposalId, limit + 1)
@@ -78,25 +78,25 @@ public class MyVotes {
     }
 
     /** Builds a page from sorted rows. An extra row beyond the limit means that more follow. */
-    Page<MyVote> page(List<Cast> rows, int limit) {
-        Page<Cast> page =
+    Page<MyVote> page(List<BallotInVote> rows, int limit) {
+        Page<BallotInVote> page =
                 Page.of(rows, limit, last -> Cursor.encode(last.firstCastAt(), last.proposalId()));
         Map<UUID, String> missing =
                 titles.fetchAndStore(
                         page.items().stream()
                                 .filter(cast -> cast.title() == null)
-                                .map(Cast::proposalId)
+                                .map(BallotInVote::proposalId)
                                 .toList());
         Instant now = clock.instant();
         return page.map(cast -> view(cast, missing.get(cast.proposalId()), now));
     }
 
     /** Keeps all ballots in open votes and the first five others, for the start page. */
-    List<Cast> withFewDecided(List<Cast> ballots) {
+    List<BallotInVote> withFewDecided(List<BallotInVote> ballots) {
         Instant now = clock.instant();
-        List<Cast> kept = new ArrayList<>();
+        List<BallotInVote> kept = new ArrayList<>();
         int decided = 0;
-        for (Cast cast : ballots) {
+        for (BallotInVote cast : ballots) {
             if (cast.box().phaseAt(now) == Phase.ACTIVE || ++decided <= DECIDED_ON_A_PAGE) {
                 kept.add(cast);
             }
@@ -109,7 +109,7 @@ public class MyVotes {
         return vote.state().equals(Phase.ACTIVE.name()) && vote.meeting() != null;
     }
 
-    private MyVote view(Cast cast, @Nullable String title, Instant now) {
+    private MyVote view(BallotInVote cast, @Nullable String title, Instant now) {
         Optional<Box> found = boxes.find(cast.proposalId());
         return new MyVote(
                 cast.proposalId(),
@@ -124,8 +124,8 @@ public class MyVotes {
                 found.map(Box::meeting).orElse(null));
     }
 
-    private static Cast cast(ResultSet row) throws SQLException {
-        return new Cast(
+    private static BallotInVote cast(ResultSet row) throws SQLException {
+        return new BallotInVote(
                 new BoxStatus(
                         Columns.id(row, 1),
                         BoxState.valueOf(row.getString(6)),

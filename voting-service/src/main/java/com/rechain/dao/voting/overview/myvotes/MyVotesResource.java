@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.overview.myvotes;
 
 import com.rechain.dao.platform.cache.response.PageParts;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -53,9 +53,9 @@ public class MyVotesResource {
             summary =
                     "My votes for a start page: those that await me, those I have voted on, and how they stand")
     @APIResponse(responseCode = "200", description = "The votes")
-    @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = Caching.FOR_THE_CALLER)
+    @ResponseHeader(name = HttpHeaders.CACHE_CONTROL, value = CacheControlValues.FOR_THE_CALLER)
     public VoteOverview overview() {
-        return overviews.of(caller.require().userId(), parts.isAsked());
+        return overviews.build(caller.require().userId(), parts.isAsked());
     }
 
     @GET
@@ -71,7 +71,7 @@ public class MyVotesResource {
     public Page<PendingVote> pending(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
-        return pending.of(caller.require().userId(), PageLimit.of(limit), cursor);
+        return pending.list(caller.require().userId(), PageLimit.of(limit), cursor);
     }
 
     @GET
@@ -86,6 +86,6 @@ public class MyVotesResource {
     public Page<MyVote> votes(
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
-        return votes.of(caller.require().userId(), PageLimit.of(limit), cursor);
+        return votes.list(caller.require().userId(), PageLimit.of(limit), cursor);
     }
 }

@@ -70,7 +70,7 @@ final class OpenVoteRows {
             boolean hasEntry,
             boolean hasInvitees,
             boolean canVote,
-            boolean isOfHolders) {
+            boolean isTokenVote) {
         /** Whether a person with these memberships may be an invitee who is not admitted yet. */
         boolean mayAdmit(List<JoinedSpace> spaces) {
             return !hasEntry

@@ -59,15 +59,15 @@ class OpenVotes {
                                 .holding(
                                         "the spaces in which the user has had a vote",
                                         spaces -> BYTES_OF_A_SPACE * spaces.size())
-                                .living(AnnouncementLease.LONGEST_KEPT)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(AnnouncementLease.MAX_CACHE_AGE)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(MemberChanges::tags)
                                 .loadedBy((id, required) ->
                                         reads.read(
                                                 required,
                                                 connection ->
                                                         Optional.of(
-                                                                VoterSpaces.of(connection, id))))
+                                                                VoterSpaces.find(connection, id))))
                                 .oldWithoutPrimary()
                                 .build());
     }
@@ -113,7 +113,7 @@ class OpenVotes {
                 new HashSet<>(
                         !isWallet && changes.isCacheUsable() && !joined.isEmpty()
                                 ? voterSpacesCache.get(voterId).orElseThrow()
-                                : reads.read(connection -> VoterSpaces.of(connection, voterId)));
+                                : reads.read(connection -> VoterSpaces.find(connection, voterId)));
         joined.forEach(space -> spaceIds.add(space.spaceId()));
         return spaceIds;
     }

@@ -6,7 +6,7 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.overview.myvotes.MyVotes.Cast;
+import com.rechain.dao.voting.overview.myvotes.MyVotes.BallotInVote;
 import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,7 +26,7 @@ import java.util.UUID;
  * @param open the votes without a ballot, by their end; incomplete if {@link #isTruncated}
  * @param cast the newest ballots, one more than the page size
  */
-record OverviewRows(List<OpenVote> open, List<Cast> cast) {
+record OverviewRows(List<OpenVote> open, List<BallotInVote> cast) {
     static final int MAX_OPEN = 200;
 
     // Columns 1 to 11 match those of OpenVoteRows, whose row mapper is reused.
@@ -70,7 +70,7 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
             throws SQLException {
         Collection<UUID> spaces = spaceIds.isEmpty() ? List.of(Ids.BEFORE_ALL) : spaceIds;
         List<OpenVote> open = new ArrayList<>();
-        List<Cast> cast = new ArrayList<>();
+        List<BallotInVote> cast = new ArrayList<>();
         Sql.of(OPEN)
                 .with(voterId, voterId, now)
                 .add(Sql.marks(spaces.size()), spaces.toArray())
@@ -84,8 +84,8 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
         // A union promises no order.
         open.sort(Comparator.comparing(OpenVote::vote, BY_END));
         cast.sort(
-                Comparator.comparing(Cast::firstCastAt)
-                        .thenComparing(Cast::proposalId, BY_BYTES)
+                Comparator.comparing(BallotInVote::firstCastAt)
+                        .thenComparing(BallotInVote::proposalId, BY_BYTES)
                         .reversed());
         return new OverviewRows(open, cast);
     }
@@ -94,8 +94,8 @@ record OverviewRows(List<OpenVote> open, List<Cast> cast) {
         return open.size() == MAX_OPEN;
     }
 
-    private static Cast cast(ResultSet row) throws SQLException {
-        return new Cast(
+    private static BallotInVote cast(ResultSet row) throws SQLException {
+        return new BallotInVote(
                 new BoxStatus(
                         Columns.id(row, 1),
                         BoxState.valueOf(row.getString(14)),

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.userservice.PeopleApi.JoinedSpace;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.overview.myvotes.OpenVoteRows.OpenVote;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -20,14 +20,14 @@ public class PendingVotes {
     private final OpenVotes open;
     private final Memberships members;
     private final BoxAccess access;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
     private final DelegateBallotReads delegates;
 
     PendingVotes(
             OpenVotes open,
             Memberships members,
             BoxAccess access,
-            TitleLookup titles,
+            VoteTitleLookup titles,
             DelegateBallotReads delegates) {
         this.open = open;
         this.members = members;
@@ -37,7 +37,7 @@ public class PendingVotes {
     }
 
     /** A page of the list; it can have fewer votes than {@code limit} although more follow. */
-    public Page<PendingVote> of(UUID voterId, int limit, @Nullable String cursor) {
+    public Page<PendingVote> list(UUID voterId, int limit, @Nullable String cursor) {
         List<JoinedSpace> joined = members.spacesOf(voterId).orElse(List.of());
         return page(voterId, joined, open.pending(voterId, joined, cursor, limit + 1), limit);
     }
@@ -56,7 +56,7 @@ public class PendingVotes {
                                         last.vote().proposalId()));
         Map<UUID, Boolean> isVisibleBySpace = new HashMap<>();
         joined.forEach(space -> isVisibleBySpace.put(space.spaceId(), true));
-        List<UUID> delegated = delegates.among(page.items(), voterId);
+        List<UUID> delegated = delegates.votedByDelegate(page.items(), voterId);
         List<PendingVote> visible =
                 page.items().stream()
                         .filter(OpenVote::canVote)

@@ -43,7 +43,7 @@ class VoteOverviews {
     /**
      * Builds the overview. With {@code isForAPage}, only the latest few ended votes are included.
      */
-    VoteOverview of(UUID userId, boolean isForAPage) {
+    VoteOverview build(UUID userId, boolean isForAPage) {
         Optional<List<JoinedSpace>> spaces = members.spacesOf(userId);
         List<JoinedSpace> joined = spaces.orElse(List.of());
         OverviewRows rows = open.overview(userId, joined);
@@ -60,8 +60,10 @@ class VoteOverviews {
                                 : votable,
                         PageLimit.DEFAULT);
         List<IneligibleVote> ineligibleVotes =
-                hasTooManyOpen ? ineligible.of(userId, joined) : IneligibleVotes.among(all, joined);
-        List<MyVotes.Cast> newest = rows.cast().stream().limit(PageLimit.DEFAULT).toList();
+                hasTooManyOpen
+                        ? ineligible.list(userId, joined)
+                        : IneligibleVotes.among(all, joined);
+        List<MyVotes.BallotInVote> newest = rows.cast().stream().limit(PageLimit.DEFAULT).toList();
         List<MyVote> cast =
                 voted
                         .page(isForAPage ? voted.withFewDecided(newest) : newest, PageLimit.DEFAULT)

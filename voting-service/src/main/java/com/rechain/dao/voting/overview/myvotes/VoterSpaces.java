@@ -29,7 +29,8 @@ public class VoterSpaces {
             """;
     private static final String ANY_NEW =
             "SELECT 1 FROM box WHERE state = 'OPEN' AND voters_listed = FALSE";
-    private static final String DONE = "UPDATE box SET voters_listed = TRUE WHERE proposal_id = ?";
+    private static final String MARK_LISTED =
+            "UPDATE box SET voters_listed = TRUE WHERE proposal_id = ?";
     private static final String FIND = "SELECT space_id FROM voter_space WHERE voter_id = ?";
 
     private final Primary primary;
@@ -64,7 +65,7 @@ public class VoterSpaces {
         }
     }
 
-    static List<UUID> of(Connection connection, UUID voterId) throws SQLException {
+    static List<UUID> find(Connection connection, UUID voterId) throws SQLException {
         return Sql.of(FIND).with(voterId).ids(connection);
     }
 
@@ -74,7 +75,7 @@ public class VoterSpaces {
             add(vote.spaceId(), voters);
             voters = voters.size() < CHUNK ? List.of() : voters(vote, voters.getLast());
         }
-        primary.call(connection -> Sql.of(DONE).with(vote.proposalId()).update(connection));
+        primary.call(connection -> Sql.of(MARK_LISTED).with(vote.proposalId()).update(connection));
     }
 
     private List<UUID> voters(Vote vote, UUID after) {

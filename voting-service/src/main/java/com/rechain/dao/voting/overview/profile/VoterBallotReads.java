@@ -10,7 +10,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.TitleLookup;
+import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.ballot.ChoiceText;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
@@ -56,10 +56,10 @@ class VoterBallotReads {
     private static final int REFILL = 200;
 
     private final ReplicaReads reads;
-    private final TitleLookup titles;
+    private final VoteTitleLookup titles;
     private final Clock clock;
 
-    VoterBallotReads(ReplicaReads reads, TitleLookup titles, Clock clock) {
+    VoterBallotReads(ReplicaReads reads, VoteTitleLookup titles, Clock clock) {
         this.reads = reads;
         this.titles = titles;
         this.clock = clock;
@@ -67,7 +67,7 @@ class VoterBallotReads {
 
     private record Position(Instant firstCastAt, UUID proposalId) {}
 
-    private record Cast(
+    private record BallotWithVote(
             Position position,
             Box box,
             BoxStatus status,
@@ -84,10 +84,10 @@ class VoterBallotReads {
     }
 
     /** One page of ballots. The caller must have checked that the reader may see the space. */
-    Page<VoterBallot> of(UUID voterId, UUID spaceId, int limit, @Nullable String cursor) {
+    Page<VoterBallot> page(UUID voterId, UUID spaceId, int limit, @Nullable String cursor) {
         Cursor after = cursor == null ? null : Cursor.decode(cursor, 2);
         Position from = after == null ? NEWEST : new Position(after.instant(0), after.uuid(1));
-        Page<Cast> page =
+        Page<BallotWithVote> page =
                 Page.of(
                         reads.read(connection ->
                                 visible(connection, voterId, spaceId, from, limit + 1)),
@@ -124,19 +124,19 @@ class VoterBallotReads {
     /**
      * Keeps reading until the page is full: a short page would reveal that hidden ballots exist.
      */
-    private static List<Cast> visible(
+    private static List<BallotWithVote> visible(
             Connection connection, UUID voterId, UUID spaceId, Position from, int count)
             throws SQLException {
-        List<Cast> visible = new ArrayList<>();
+        List<BallotWithVote> visible = new ArrayList<>();
         Position after = from;
         for (int size = count; ; size = REFILL) {
-            List<Cast> rows =
+            List<BallotWithVote> rows =
                     Sql.of(CAST)
                             .with(voterId, spaceId, after.firstCastAt(), after.firstCastAt())
                             .with(after.proposalId(), size)
                             .list(connection, VoterBallotReads::cast);
             rows.stream()
-                    .filter(Cast::isVisible)
+                    .filter(BallotWithVote::isVisible)
                     .limit(count - visible.size())
                     .forEach(visible::add);
             if (visible.size() == count || rows.size() < size) {
@@ -146,7 +146,7 @@ class VoterBallotReads {
         }
     }
 
-    private VoterBallot view(Cast cast, Map<UUID, String> foundTitles) {
+    private VoterBallot view(BallotWithVote cast, Map<UUID, String> foundTitles) {
         UUID id = cast.box().proposalId();
         return new VoterBallot(
                 id,
@@ -162,9 +162,9 @@ class VoterBallotReads {
                 cast.position().firstCastAt());
     }
 
-    private static Cast cast(ResultSet row) throws SQLException {
+    private static BallotWithVote cast(ResultSet row) throws SQLException {
         Box box = BoxRows.read(row);
-        return new Cast(
+        return new BallotWithVote(
                 new Position(Columns.instant(row, "cast_at"), box.proposalId()),
                 box,
                 BoxRows.readStatus(row, box),

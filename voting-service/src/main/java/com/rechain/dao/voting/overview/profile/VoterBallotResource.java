@@ -3,7 +3,7 @@ package com.rechain.dao.voting.overview.profile;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.member.Memberships;
 import com.rechain.dao.platform.domain.space.Membership;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -94,12 +94,14 @@ public class VoterBallotResource {
                         Response.ok(page(voterId, spaceId, size, cursor))
                                 .header(
                                         HttpHeaders.CACHE_CONTROL,
-                                        isPrivate ? Caching.NO_STORE : Caching.FOR_EVERYONE)
+                                        isPrivate
+                                                ? CacheControlValues.NO_STORE
+                                                : CacheControlValues.FOR_EVERYONE)
                                 .build());
     }
 
     private BallotPage page(UUID voterId, UUID spaceId, int size, @Nullable String cursor) {
-        Page<VoterBallot> page = ballots.of(voterId, spaceId, size, cursor);
+        Page<VoterBallot> page = ballots.page(voterId, spaceId, size, cursor);
         return new BallotPage(
                 page.items(),
                 page.nextCursor(),

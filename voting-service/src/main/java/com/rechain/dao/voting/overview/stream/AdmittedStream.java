@@ -18,7 +18,7 @@ public final class AdmittedStream {
     private final HttpServerResponse response;
     private final StreamSubscriber viewer;
     private final StreamEvent first;
-    private final LiveVotes votes;
+    private final LiveTallyFeeds votes;
     private final Runnable releaseSlot;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
@@ -28,7 +28,7 @@ public final class AdmittedStream {
             HttpServerResponse response,
             StreamSubscriber viewer,
             StreamEvent first,
-            LiveVotes votes,
+            LiveTallyFeeds votes,
             Runnable releaseSlot) {
         this.topic = topic;
         this.response = response;

@@ -1,7 +1,7 @@
 package com.rechain.dao.voting.overview.stream;
 
 import com.rechain.dao.platform.http.auth.Caller;
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,26 +11,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class StreamLimits {
     private final StreamConfig config;
     private final AtomicInteger open = new AtomicInteger();
-    private final Map<Holder, Integer> byHolder = new ConcurrentHashMap<>();
+    private final Map<StreamOwner, Integer> byHolder = new ConcurrentHashMap<>();
 
     StreamLimits(StreamConfig config) {
         this.config = config;
     }
 
     /** The account or network that a stream counts against. */
-    sealed interface Holder {
+    sealed interface StreamOwner {
         /** The account of a caller with a valid access token. */
-        record Account(String id) implements Holder {}
+        record Account(String id) implements StreamOwner {}
 
         /** The IP address or IPv6 network of an anonymous caller. */
-        record Network(String address) implements Holder {}
+        record Network(String address) implements StreamOwner {}
 
         /**
          * The account, or else the network of the IP address. Invalid addresses share one limit.
          */
-        static Holder of(Optional<Caller> caller, String address) {
-            return caller.<Holder>map(known -> new Account(known.userId().toString()))
-                    .orElseGet(() -> new Network(Networks.of(address)));
+        static StreamOwner of(Optional<Caller> caller, String address) {
+            return caller.<StreamOwner>map(known -> new Account(known.userId().toString()))
+                    .orElseGet(() -> new Network(IpNetworks.of(address)));
         }
     }
 
@@ -42,7 +42,7 @@ final class StreamLimits {
         CALLER_FULL
     }
 
-    Admission open(Holder holder) {
+    Admission open(StreamOwner holder) {
         if (open.incrementAndGet() > config.max()) {
             open.decrementAndGet();
             return Admission.INSTANCE_FULL;
@@ -54,15 +54,15 @@ final class StreamLimits {
         return Admission.ADMITTED;
     }
 
-    void close(Holder holder) {
+    void close(StreamOwner holder) {
         open.decrementAndGet();
         byHolder.computeIfPresent(holder, (_, count) -> count == 1 ? null : count - 1);
     }
 
-    private int maxStreams(Holder holder) {
+    private int maxStreams(StreamOwner holder) {
         return switch (holder) {
-            case Holder.Account _ -> config.maxPerAccount();
-            case Holder.Network _ -> config.maxPerAddress();
+            case StreamOwner.Account _ -> config.maxPerAccount();
+            case StreamOwner.Network _ -> config.maxPerAddress();
         };
     }
 }

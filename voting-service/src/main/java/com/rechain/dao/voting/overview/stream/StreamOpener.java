@@ -1,12 +1,12 @@
 package com.rechain.dao.voting.overview.stream;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.voting.overview.stream.StreamLimits.Admission;
-import com.rechain.dao.voting.overview.stream.StreamLimits.Holder;
+import com.rechain.dao.voting.overview.stream.StreamLimits.StreamOwner;
 import com.rechain.dao.voting.overview.stream.connection.HttpStreamOutput;
 import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
 import com.rechain.dao.voting.overview.stream.connection.StreamSubscriber;
@@ -30,11 +30,11 @@ public class StreamOpener {
     private static final Duration CALLER_RETRY_AFTER = Duration.ofSeconds(30);
     private static final int MAX_RETRY_AFTER_SECONDS = 5;
 
-    private final LiveVotes votes;
+    private final LiveTallyFeeds votes;
     private final StreamMetrics metrics;
     private final StreamLimits limits;
 
-    StreamOpener(LiveVotes votes, StreamMetrics metrics, StreamConfig config) {
+    StreamOpener(LiveTallyFeeds votes, StreamMetrics metrics, StreamConfig config) {
         this.votes = votes;
         this.metrics = metrics;
         this.limits = new StreamLimits(config);
@@ -58,7 +58,7 @@ public class StreamOpener {
         if (votes.isStopping()) {
             return ProblemResponses.of(full());
         }
-        Holder holder = Holder.of(caller, address(request.request()));
+        StreamOwner holder = StreamOwner.of(caller, address(request.request()));
         Admission admission = limits.open(holder);
         if (admission != Admission.ADMITTED) {
             metrics.recordRefusal(admission);
@@ -98,7 +98,7 @@ public class StreamOpener {
     }
 
     private static Response uncached(Response.ResponseBuilder response) {
-        return response.header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE).build();
+        return response.header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE).build();
     }
 
     private static Problem full() {

@@ -42,17 +42,17 @@ public class StreamResource {
 
     private final BoxAccess access;
     private final HiddenTallyCheck hiddenTallyCheck;
-    private final LiveVotes votes;
+    private final LiveTallyFeeds votes;
     private final StreamOpener streams;
-    private final OwnEvents own;
+    private final ViewerStatusEvents own;
     private final CurrentCaller caller;
 
     StreamResource(
             BoxAccess access,
             HiddenTallyCheck hiddenTallyCheck,
-            LiveVotes votes,
+            LiveTallyFeeds votes,
             StreamOpener streams,
-            OwnEvents own,
+            ViewerStatusEvents own,
             CurrentCaller caller) {
         this.own = own;
         this.access = access;
@@ -115,7 +115,7 @@ public class StreamResource {
         // A caller with only a ballot link must not learn about other votes.
         Optional<Caller> voter = watcher.filter(one -> withStatus && !one.hasBallotLink());
         if (voter.isPresent()) {
-            newest = own.before(newest, box.get(), voter.get(), withPending);
+            newest = own.prependTo(newest, box.get(), voter.get(), withPending);
             lastEventId = "";
         }
         return streams.respond(votes.topic(box.get()), request, watcher, newest, lastEventId);

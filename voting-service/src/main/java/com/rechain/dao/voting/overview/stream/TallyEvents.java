@@ -8,8 +8,8 @@ import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.counting.tally.TallyReading;
 import com.rechain.dao.voting.counting.tally.TallyService;
+import com.rechain.dao.voting.counting.tally.VersionedTally;
 import com.rechain.dao.voting.overview.stream.connection.StreamEvent;
 import com.rechain.dao.voting.overview.summary.SharedSummaries;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,11 +33,11 @@ public class TallyEvents {
     private final AtomicLong eventCounter = new AtomicLong();
 
     /** Caches the last event of each running vote until a ballot is announced or the vote ends. */
-    private final Cache<UUID, Running> running =
+    private final Cache<UUID, CachedTallyEvent> running =
             Caffeine.newBuilder()
                     .executor(Runnable::run)
                     .maximumSize(MAX_RUNNING)
-                    .expireAfterWrite(AnnouncementLease.LONGEST_KEPT)
+                    .expireAfterWrite(AnnouncementLease.MAX_CACHE_AGE)
                     .build();
 
     TallyEvents(
@@ -55,7 +55,7 @@ public class TallyEvents {
         this.json = json;
     }
 
-    private record Running(StreamEvent event, Instant endsAt) {}
+    private record CachedTallyEvent(StreamEvent event, Instant endsAt) {}
 
     /** The tally of a box as it is now, including every commit up to {@code required}. */
     StreamEvent read(Box box, long required) {
@@ -65,7 +65,7 @@ public class TallyEvents {
             return event(tallies.read(box, required));
         }
         long changedAt = Math.max(completeSince, changes.changedAt(box.proposalId()));
-        Running cached = running.getIfPresent(box.proposalId());
+        CachedTallyEvent cached = running.getIfPresent(box.proposalId());
         if (cached != null
                 && cached.event().version() > changedAt
                 && cached.event().version() >= required
@@ -87,19 +87,20 @@ public class TallyEvents {
     }
 
     private boolean hasChanged(UUID proposalId) {
-        Running cached = running.getIfPresent(proposalId);
+        CachedTallyEvent cached = running.getIfPresent(proposalId);
         return cached != null && cached.event().version() <= changes.changedAt(proposalId);
     }
 
-    private StreamEvent keep(TallyReading read) {
+    private StreamEvent keep(VersionedTally read) {
         StreamEvent event = event(read);
         if (read.view().state().equals(Phase.ACTIVE.name())) {
-            running.put(read.view().proposalId(), new Running(event, read.view().endsAt()));
+            running.put(
+                    read.view().proposalId(), new CachedTallyEvent(event, read.view().endsAt()));
         }
         return event;
     }
 
-    private StreamEvent event(TallyReading read) {
+    private StreamEvent event(VersionedTally read) {
         return StreamEvent.of(
                 StreamEvent.idOf(json.write(read.view().withoutTime())),
                 eventCounter.incrementAndGet(),

@@ -5,7 +5,7 @@
  *   <li>{@link com.rechain.dao.voting.overview.stream.StreamResource} checks who may see the vote,
  *       by the rules of {@code /tally}, and opens a {@link
  *       com.rechain.dao.voting.overview.stream.connection.StreamSubscriber}.
- *   <li>{@link com.rechain.dao.voting.overview.stream.LiveVotes} has a {@link
+ *   <li>{@link com.rechain.dao.voting.overview.stream.LiveTallyFeeds} has a {@link
  *       com.rechain.dao.voting.overview.stream.VoteFeed} for each vote that is watched on this
  *       instance. It is notified of changes by {@link com.rechain.dao.voting.box.VoteChanges}, and
  *       reads the tally once for all viewers, at most once a second ({@link

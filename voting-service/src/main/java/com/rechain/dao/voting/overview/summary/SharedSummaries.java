@@ -16,9 +16,9 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.counting.tally.CounterBatch;
 import com.rechain.dao.voting.counting.tally.TallyConfig;
-import com.rechain.dao.voting.counting.tally.TallyReading;
 import com.rechain.dao.voting.counting.tally.TallyService;
 import com.rechain.dao.voting.counting.tally.TallyView;
+import com.rechain.dao.voting.counting.tally.VersionedTally;
 import com.rechain.dao.voting.overview.summary.ListedVote.Source;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -49,8 +49,8 @@ public class SharedSummaries {
     private static final int BYTES_PER_SUMMARY = 1_500;
     private static final long MAX_BYTES = 16L << 20;
 
-    private final TieredCache<UUID, Summarized> cache;
-    private final BatchLoader<UUID, Summarized> loader = this::load;
+    private final TieredCache<UUID, CachedSummary> cache;
+    private final BatchLoader<UUID, CachedSummary> loader = this::load;
     private final ReplicaReads reads;
     private final Freshness freshness;
     private final TallyService tallies;
@@ -66,7 +66,7 @@ public class SharedSummaries {
      * @param asOf the time up to which it includes all ballots, in microseconds
      * @param steadyUntil the time until which only an announced change can outdate it
      */
-    record Summarized(Box box, VoteSummary summary, long asOf, Instant steadyUntil) {}
+    record CachedSummary(Box box, VoteSummary summary, long asOf, Instant steadyUntil) {}
 
     private record Figures(
             List<ListedVote> votes, CounterBatch counters, Map<UUID, String> results) {}
@@ -91,12 +91,12 @@ public class SharedSummaries {
         oldestTallyMicros = 2 * config.cached().toNanos() / 1_000;
         cache =
                 caches.create(
-                        CacheSpec.<UUID, Summarized>named("vote-summaries")
+                        CacheSpec.<UUID, CachedSummary>named("vote-summaries")
                                 .keyedBy("a proposal's id", UUID::fromString)
                                 .holding("how its vote stands", BYTES_PER_SUMMARY)
-                                .living(TTL)
+                                .expiringAfter(TTL)
                                 .keptUnderLease()
-                                .upTo(MAX_BYTES)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(id -> List.of(Tags.of("summary", id)))
                                 .loadedBy(loader.single())
                                 .oldWithoutPrimary()
@@ -104,7 +104,7 @@ public class SharedSummaries {
     }
 
     /** The summaries in the order of {@code ids}, without the votes that are unknown. */
-    Collection<Summarized> find(List<UUID> ids) {
+    Collection<CachedSummary> find(List<UUID> ids) {
         Instant now = clock.instant();
         return freshness
                 .fromCache(requiredMicros ->
@@ -116,54 +116,54 @@ public class SharedSummaries {
      * Reads the tallies of running votes in one batch, and refreshes their cached summaries. Omits
      * votes whose tally needs more than their counters.
      */
-    public List<TallyReading> readTallies(List<UUID> ids, long requiredMicros) {
+    public List<VersionedTally> readTallies(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
         Versioned<Figures> read =
                 reads.read(requiredMicros, connection -> figures(connection, ids, now));
         Instant asOf = Micros.toInstant(read.version());
-        List<TallyReading> readings = new ArrayList<>();
+        List<VersionedTally> readings = new ArrayList<>();
         for (ListedVote vote : read.value().votes()) {
             if (vote.sourceAt(now) == Source.COUNTERS) {
                 TallyView view =
                         read.value()
                                 .counters()
                                 .tally(vote.box(), vote.status(), vote.eligible(), asOf, now);
-                readings.add(new TallyReading(view, read.version(), false));
-                authors.known(vote.id())
+                readings.add(new VersionedTally(view, read.version(), false));
+                authors.findInMemory(vote.id())
                         .map(author ->
                                 new Versioned<>(
                                         read.version(), summarized(vote, author, read, now)))
-                        .ifPresent(summary -> cache.keep(vote.id(), summary));
+                        .ifPresent(summary -> cache.putLocally(vote.id(), summary));
             }
         }
         return readings;
     }
 
     /** The time until which only an announced change outdates a summary; the epoch if one has. */
-    Instant steadyUntil(Summarized held) {
+    Instant steadyUntil(CachedSummary held) {
         return changes.changedAt(held.box().proposalId()) < held.asOf()
                 ? held.steadyUntil()
                 : Instant.EPOCH;
     }
 
-    private boolean isUsable(CacheEntry<Summarized> entry, Instant now) {
+    private boolean isUsable(CacheEntry<CachedSummary> entry, Instant now) {
         return System.nanoTime() - entry.arrivedAt() < RELOAD_PAUSE_NANOS
                 || now.isBefore(steadyUntil(entry.find().orElseThrow()));
     }
 
-    private Versioned<Map<UUID, Summarized>> load(List<UUID> ids, long requiredMicros) {
+    private Versioned<Map<UUID, CachedSummary>> load(List<UUID> ids, long requiredMicros) {
         Instant now = clock.instant();
         Versioned<Figures> read =
                 reads.read(requiredMicros, connection -> figures(connection, ids, now));
         List<ListedVote> votes = read.value().votes();
         Map<UUID, UUID> authorIds = authors.find(votes.stream().map(ListedVote::id).toList());
-        Map<UUID, Summarized> found = new HashMap<>();
+        Map<UUID, CachedSummary> found = new HashMap<>();
         votes.forEach(vote ->
                 found.put(vote.id(), summarized(vote, authorIds.get(vote.id()), read, now)));
         return new Versioned<>(read.version(), found);
     }
 
-    private Summarized summarized(
+    private CachedSummary summarized(
             ListedVote vote, @Nullable UUID authorId, Versioned<Figures> read, Instant now) {
         VoteSummary summary =
                 new VoteSummary(
@@ -177,7 +177,7 @@ public class SharedSummaries {
         long asOf =
                 read.version()
                         - (vote.sourceAt(now) == Source.CACHED_TALLY ? oldestTallyMicros : 0);
-        return new Summarized(
+        return new CachedSummary(
                 vote.box(), summary, asOf, authorId == null ? now : vote.steadyUntil(now));
     }
 

@@ -30,7 +30,7 @@ public class VoteAuthors {
         return authors.getAll(proposalIds, missing -> proposals.authors(List.copyOf(missing)));
     }
 
-    Optional<UUID> known(UUID proposalId) {
+    Optional<UUID> findInMemory(UUID proposalId) {
         return Optional.ofNullable(authors.getIfPresent(proposalId));
     }
 }

@@ -14,10 +14,10 @@ import java.util.function.Predicate;
 @ApplicationScoped
 public class VoteSummaries {
     private final SharedSummaries shared;
-    private final OwnBallots ballots;
+    private final VotedFlagCache ballots;
     private final BoxAccess access;
 
-    VoteSummaries(SharedSummaries shared, OwnBallots ballots, BoxAccess access) {
+    VoteSummaries(SharedSummaries shared, VotedFlagCache ballots, BoxAccess access) {
         this.shared = shared;
         this.ballots = ballots;
         this.access = access;
@@ -28,7 +28,7 @@ public class VoteSummaries {
      *
      * @param steadyUntil the time until which only an announced change can outdate them
      */
-    record Found(List<VoteSummary> items, List<UUID> spaceIds, Instant steadyUntil) {}
+    record VisibleSummaries(List<VoteSummary> items, List<UUID> spaceIds, Instant steadyUntil) {}
 
     /**
      * The summaries of the votes that the user may see, for a caller that already knows in which of
@@ -44,14 +44,14 @@ public class VoteSummaries {
      *
      * @param withBallots whether to mark the votes in which the user has a ballot
      */
-    Found find(List<UUID> ids, Optional<UUID> userId, boolean withBallots) {
-        List<SharedSummaries.Summarized> votes = visible(ids, userId);
+    VisibleSummaries find(List<UUID> ids, Optional<UUID> userId, boolean withBallots) {
+        List<SharedSummaries.CachedSummary> votes = visible(ids, userId);
         List<UUID> found = votes.stream().map(vote -> vote.box().proposalId()).toList();
-        return new Found(
+        return new VisibleSummaries(
                 items(
                         votes,
                         userId.filter(_ -> withBallots)
-                                .map(user -> ballots.among(user, found))
+                                .map(user -> ballots.hasVotedIn(user, found))
                                 .orElse(_ -> false)),
                 votes.stream().map(vote -> vote.box().spaceId()).distinct().toList(),
                 votes.size() < ids.size()
@@ -62,15 +62,15 @@ public class VoteSummaries {
                                 .orElseThrow());
     }
 
-    private List<SharedSummaries.Summarized> visible(List<UUID> ids, Optional<UUID> userId) {
+    private List<SharedSummaries.CachedSummary> visible(List<UUID> ids, Optional<UUID> userId) {
         Predicate<Box> maySee = access.seenBy(userId);
         return shared.find(ids).stream().filter(vote -> maySee.test(vote.box())).toList();
     }
 
     private static List<VoteSummary> items(
-            List<SharedSummaries.Summarized> votes, Predicate<UUID> voted) {
+            List<SharedSummaries.CachedSummary> votes, Predicate<UUID> voted) {
         return votes.stream()
-                .map(SharedSummaries.Summarized::summary)
+                .map(SharedSummaries.CachedSummary::summary)
                 .map(summary -> voted.test(summary.proposalId()) ? summary.withBallot() : summary)
                 .toList();
     }

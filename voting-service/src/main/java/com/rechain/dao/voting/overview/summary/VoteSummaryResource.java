@@ -89,7 +89,7 @@ public class VoteSummaryResource {
 
     private Response answer(List<UUID> ids, @Nullable String ifNoneMatch) {
         Optional<UUID> userId = caller.userId();
-        VoteSummaries.Found found = summaries.find(ids, userId, !parts.isAsked());
+        VoteSummaries.VisibleSummaries found = summaries.find(ids, userId, !parts.isAsked());
         if (parts.isAsked() && found.spaceIds().size() == 1) {
             parts.laggingForMembers(
                     found.spaceIds().getFirst(),

@@ -6,8 +6,8 @@ import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.BoxAccess;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.access.UncachedResponses;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 @Problems("not-found: no such proposal, or you may not see it")
 public class ElectorateResource {
     private final BoxAccess access;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final ElectorateReads electorates;
     private final VoterLookup voters;
     private final CurrentCaller caller;
@@ -49,7 +49,7 @@ public class ElectorateResource {
 
     ElectorateResource(
             BoxAccess access,
-            Boxes boxes,
+            BallotBoxes boxes,
             ElectorateReads electorates,
             VoterLookup voters,
             CurrentCaller caller,

@@ -6,8 +6,8 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.tally.ballot.Count;
 import com.rechain.dao.tally.outcome.Eligible;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.access.CacheableResponses;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.ElectorateReads;
@@ -31,11 +31,12 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class InternalTurnoutResource {
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final ElectorateReads electorates;
     private final PrimaryFirstReads reads;
 
-    InternalTurnoutResource(Boxes boxes, ElectorateReads electorates, PrimaryFirstReads reads) {
+    InternalTurnoutResource(
+            BallotBoxes boxes, ElectorateReads electorates, PrimaryFirstReads reads) {
         this.boxes = boxes;
         this.electorates = electorates;
         this.reads = reads;

@@ -3,8 +3,8 @@ package com.rechain.dao.voting.overview.voters;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -36,10 +36,10 @@ public class MissingVoterReads {
             """;
 
     private final PrimaryFirstReads reads;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final InviteeService invitees;
 
-    MissingVoterReads(PrimaryFirstReads reads, Boxes boxes, InviteeService invitees) {
+    MissingVoterReads(PrimaryFirstReads reads, BallotBoxes boxes, InviteeService invitees) {
         this.reads = reads;
         this.boxes = boxes;
         this.invitees = invitees;

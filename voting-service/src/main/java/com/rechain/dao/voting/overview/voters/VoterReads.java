@@ -3,7 +3,7 @@ package com.rechain.dao.voting.overview.voters;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -17,10 +17,10 @@ class VoterReads {
             "SELECT voter_id FROM electorate_entry WHERE proposal_id = ? AND voter_id > ? ORDER BY voter_id LIMIT ?";
 
     private final PrimaryFirstReads reads;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final InviteeService invitees;
 
-    VoterReads(PrimaryFirstReads reads, Boxes boxes, InviteeService invitees) {
+    VoterReads(PrimaryFirstReads reads, BallotBoxes boxes, InviteeService invitees) {
         this.reads = reads;
         this.boxes = boxes;
         this.invitees = invitees;

@@ -9,8 +9,8 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.electorate.VoterLookup;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.secret.election.CredentialRows;
+import com.rechain.dao.voting.secret.election.ElectionKeyCipher;
 import com.rechain.dao.voting.secret.election.ElectionKeys;
-import com.rechain.dao.voting.secret.election.KeySeal;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Objects;
@@ -31,9 +31,9 @@ class Credentials {
 
     private final PrimaryFirstReads reads;
     private final VoterLookup voters;
-    private final KeySeal seal;
+    private final ElectionKeyCipher seal;
 
-    Credentials(PrimaryFirstReads reads, VoterLookup voters, KeySeal seal) {
+    Credentials(PrimaryFirstReads reads, VoterLookup voters, ElectionKeyCipher seal) {
         this.reads = reads;
         this.voters = voters;
         this.seal = seal;
@@ -85,7 +85,7 @@ class Credentials {
     }
 
     /** The person's public credential; empty if the person is not in the electorate. */
-    Optional<String> publicOf(Box box, UUID userId) {
+    Optional<String> publicCredential(Box box, UUID userId) {
         Function<UUID, Optional<String>> of =
                 id ->
                         reads.read(connection ->

@@ -32,7 +32,7 @@ class ProofPool {
     private final AtomicInteger queuedAnswers = new AtomicInteger();
     private final int backlog;
     private final Counter paused;
-    private final CheckerPace pace = new CheckerPace(Ticker.systemTicker());
+    private final ProofCheckThrottle pace = new ProofCheckThrottle(Ticker.systemTicker());
     private final Set<UUID> voters = ConcurrentHashMap.newKeySet();
 
     ProofPool(SecretBallotConfig config, MeterRegistry metrics) {

@@ -7,8 +7,8 @@ import com.rechain.dao.tally.rules.SecretLimits;
 import com.rechain.dao.tally.secret.Election;
 import com.rechain.dao.tally.secret.EncryptedBallot;
 import com.rechain.dao.tally.secret.group.BrokenException;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.ballot.BallotKey;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
@@ -35,23 +35,24 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class SecretBallotCheck {
     private final FalseProofLimit falseProofs = new FalseProofLimit(Ticker.systemTicker());
-    private final Map<Sent, CompletableFuture<CheckOutcome>> running = new ConcurrentHashMap<>();
+    private final Map<BallotIdentity, CompletableFuture<CheckOutcome>> running =
+            new ConcurrentHashMap<>();
     private final ProofPool pool;
     private final Credentials credentials;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final PrimaryFirstReads reads;
     private final ExecutorService virtualThreads;
     private final MeterRegistry metrics;
-    private final LastBallots lastBallots;
+    private final SecretVoteCloseDelay lastBallots;
 
     SecretBallotCheck(
             ProofPool pool,
             Credentials credentials,
-            Boxes boxes,
+            BallotBoxes boxes,
             PrimaryFirstReads reads,
             @VirtualThreads ExecutorService virtualThreads,
             MeterRegistry metrics,
-            LastBallots lastBallots) {
+            SecretVoteCloseDelay lastBallots) {
         this.lastBallots = lastBallots;
         this.pool = pool;
         this.credentials = credentials;
@@ -67,11 +68,11 @@ public class SecretBallotCheck {
         pool.noteOpenBallot();
     }
 
-    private record Sent(BallotKey voter, String choice) {}
+    private record BallotIdentity(BallotKey voter, String choice) {}
 
     /** Checks a ballot. A duplicate that arrives meanwhile shares the first check. Never blocks. */
     public CompletionStage<CheckOutcome> check(SubmittedBallot cast, String text) {
-        Sent sent = new Sent(cast.key(), cast.choice());
+        BallotIdentity sent = new BallotIdentity(cast.key(), cast.choice());
         CompletableFuture<CheckOutcome> outcome =
                 running.computeIfAbsent(sent, _ -> begin(cast, text));
         outcome.whenComplete((_, _) -> running.remove(sent, outcome));
@@ -81,7 +82,7 @@ public class SecretBallotCheck {
     private CompletableFuture<CheckOutcome> begin(SubmittedBallot cast, String text) {
         Instant earliestEnd = cast.box().kind().earliestEnd(cast.box().scheduledEnd());
         boolean isLastChance =
-                !cast.receivedAt().plus(CheckerPace.LAST_MINUTE).isBefore(earliestEnd);
+                !cast.receivedAt().plus(ProofCheckThrottle.LAST_MINUTE).isBefore(earliestEnd);
         int answers = (int) SecretLimits.answers(cast.box().rules(), cast.box().choices().size());
         CompletableFuture<CheckOutcome> outcome =
                 falseProofs.tryAdmit(cast.voterId())
@@ -121,7 +122,7 @@ public class SecretBallotCheck {
         // A chair may bring the end forward while the ballot waits.
         Instant earliestEnd = cast.box().rules().chairEnds() ? cast.receivedAt() : status.endsAt();
         return credentials
-                .publicOf(cast.box(), cast.voterId())
+                .publicCredential(cast.box(), cast.voterId())
                 .map(own ->
                         lastBallots.whileChecking(
                                 proposalId,

@@ -4,11 +4,11 @@ import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
 import com.rechain.dao.voting.secret.election.SecretElection;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
@@ -36,7 +36,7 @@ public class SecretCloser {
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private final Primary primary;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final TotalsDecryption totals;
     private final Outbox outbox;
     private final Invalidations invalidations;
@@ -46,7 +46,7 @@ public class SecretCloser {
 
     SecretCloser(
             Primary primary,
-            Boxes boxes,
+            BallotBoxes boxes,
             TotalsDecryption totals,
             Outbox outbox,
             Invalidations invalidations,
@@ -103,8 +103,9 @@ public class SecretCloser {
                 case DECRYPTING ->
                         decryptOrGiveUp(boxes.find(proposalId).orElseThrow(), status, now);
                 case CANCELED ->
-                        primary.call(
-                                connection -> SecretElectionRows.end(connection, proposalId, null));
+                        primary.call(connection ->
+                                SecretElectionRows.finishAndDeleteKeys(
+                                        connection, proposalId, null));
                 case AWAITING_PAPER, CLOSED, HELD -> {}
             }
         } catch (RuntimeException e) {
@@ -138,7 +139,7 @@ public class SecretCloser {
         primary.transact(connection -> {
             invalidations.afterCommit(List.of(VoteChanges.tag(box.proposalId())));
             return BoxCancellation.fail(connection, outbox, box, reason)
-                    ? SecretElectionRows.end(connection, box.proposalId(), null)
+                    ? SecretElectionRows.finishAndDeleteKeys(connection, box.proposalId(), null)
                     : 0;
         });
     }

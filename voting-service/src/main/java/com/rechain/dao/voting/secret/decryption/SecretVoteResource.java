@@ -145,7 +145,8 @@ public class SecretVoteResource {
     }
 
     private Response asTrustee(
-            UUID proposalId, BiFunction<SecretVotes.Found, TrusteeGroup.Trustee, Response> answer) {
+            UUID proposalId,
+            BiFunction<SecretVotes.StartedSecretVote, TrusteeGroup.Trustee, Response> answer) {
         return withSecretVote(
                 proposalId,
                 vote ->
@@ -157,7 +158,8 @@ public class SecretVoteResource {
                                                         "Only the trustees of this vote may do this."))));
     }
 
-    private Response withSecretVote(UUID proposalId, Function<SecretVotes.Found, Response> answer) {
+    private Response withSecretVote(
+            UUID proposalId, Function<SecretVotes.StartedSecretVote, Response> answer) {
         return boxes.ifVisible(
                 proposalId,
                 box ->

@@ -44,7 +44,7 @@ public class SecretVotes {
     }
 
     /** A secret vote that has opened. */
-    record Found(
+    record StartedSecretVote(
             Box box, SecretElection stored, Optional<TrusteeGroup> group, SecretVoteView view) {
         boolean awaits(UUID userId) {
             return view.step() == SecretVoteView.Step.AWAITING_TRUSTEES
@@ -56,7 +56,7 @@ public class SecretVotes {
         }
     }
 
-    Optional<Found> find(Box box) {
+    Optional<StartedSecretVote> find(Box box) {
         return reads.read(connection -> {
             Optional<SecretElection> stored = SecretElectionRows.find(connection, box.proposalId());
             return stored.isEmpty()
@@ -74,7 +74,7 @@ public class SecretVotes {
      * Checks and stores a trustee's partial decryption. Empty if it is stored or no longer needed.
      */
     Optional<Problem> submitDecryption(
-            Found vote, TrusteeGroup.Trustee trustee, String decryption) {
+            StartedSecretVote vote, TrusteeGroup.Trustee trustee, String decryption) {
         String tally = vote.stored.tally();
         if (tally == null || vote.view.step() == SecretVoteView.Step.CANCELED) {
             return Optional.of(
@@ -96,7 +96,7 @@ public class SecretVotes {
         }
         UUID proposalId = vote.box.proposalId();
         primary.transact(connection ->
-                SecretElectionRows.wake(
+                SecretElectionRows.makeDue(
                                         connection,
                                         proposalId,
                                         clock.instant().truncatedTo(ChronoUnit.MICROS))
@@ -107,7 +107,8 @@ public class SecretVotes {
         return Optional.empty();
     }
 
-    private Found read(Connection connection, Box box, SecretElection stored) throws SQLException {
+    private StartedSecretVote read(Connection connection, Box box, SecretElection stored)
+            throws SQLException {
         UUID groupId = stored.groupId();
         Optional<TrusteeGroup> group =
                 groupId == null
@@ -139,7 +140,7 @@ public class SecretVotes {
                 };
         long voters =
                 ElectorateRows.find(connection, box.proposalId()).orElseThrow().eligible().voters();
-        return new Found(
+        return new StartedSecretVote(
                 box,
                 stored,
                 group,

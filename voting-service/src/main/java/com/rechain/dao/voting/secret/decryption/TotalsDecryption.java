@@ -14,10 +14,10 @@ import com.rechain.dao.tally.secret.trustee.Trustees;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
 import com.rechain.dao.voting.box.ballot.TallyRows;
-import com.rechain.dao.voting.box.electorate.store.EligibleRows;
+import com.rechain.dao.voting.box.electorate.store.EligibilityRows;
 import com.rechain.dao.voting.box.paper.UrnCount;
 import com.rechain.dao.voting.log.store.LogRecordRows;
-import com.rechain.dao.voting.secret.election.KeySeal;
+import com.rechain.dao.voting.secret.election.ElectionKeyCipher;
 import com.rechain.dao.voting.secret.election.PublicDataFile;
 import com.rechain.dao.voting.secret.election.SecretElection;
 import com.rechain.dao.voting.secret.election.SecretElectionRows;
@@ -41,11 +41,12 @@ import java.util.UUID;
 @ApplicationScoped
 class TotalsDecryption {
     private final Primary primary;
-    private final KeySeal seal;
+    private final ElectionKeyCipher seal;
     private final ResultCertifier results;
     private final Outbox outbox;
 
-    TotalsDecryption(Primary primary, KeySeal seal, ResultCertifier results, Outbox outbox) {
+    TotalsDecryption(
+            Primary primary, ElectionKeyCipher seal, ResultCertifier results, Outbox outbox) {
         this.primary = primary;
         this.seal = seal;
         this.results = results;
@@ -60,13 +61,14 @@ class TotalsDecryption {
                 count.encrypted(primary.call(connection -> TallyRows.running(connection, box)));
         Optional<Ruling> undecrypted =
                 count.withoutDecrypting(
-                        encrypted, primary.call(connection -> EligibleRows.find(connection, box)));
+                        encrypted,
+                        primary.call(connection -> EligibilityRows.find(connection, box)));
         String added =
                 stored.tally() == null ? addUp(box, stored, undecrypted.isEmpty()) : stored.tally();
         if (undecrypted.isPresent()) {
             return primary.transact(connection -> {
                 if (results.publish(connection, box, status, _ -> undecrypted.get())) {
-                    SecretElectionRows.end(connection, proposalId, null);
+                    SecretElectionRows.finishAndDeleteKeys(connection, proposalId, null);
                 }
                 return true;
             });
@@ -94,7 +96,8 @@ class TotalsDecryption {
 
     private String addUp(Box box, SecretElection stored, boolean needsTrustees) {
         UUID proposalId = box.proposalId();
-        PublicDataFile.Added added = new PublicDataFile(box, stored, primary::call).addUp();
+        PublicDataFile.EncryptedTotals added =
+                new PublicDataFile(box, stored, primary::call).addUp();
         UUID groupId = stored.groupId();
         Optional<TrusteeGroup> group =
                 groupId == null || !needsTrustees
@@ -155,7 +158,7 @@ class TotalsDecryption {
             if (published) {
                 SecretElectionRows.addDecryption(
                         connection, box.proposalId(), SecretElection.SERVER, own);
-                SecretElectionRows.end(connection, box.proposalId(), totals);
+                SecretElectionRows.finishAndDeleteKeys(connection, box.proposalId(), totals);
             }
             return published;
         });

@@ -22,14 +22,14 @@ public final class CredentialRows {
     private CredentialRows() {}
 
     /** The public credential of an entry of the electorate. */
-    public record Listed(UUID voterId, String credential) {
+    public record VoterCredential(UUID voterId, String credential) {
         /** The credential's line in an archive. */
         public String line() {
             return voterId + " " + credential;
         }
     }
 
-    public static void add(Connection connection, UUID proposalId, List<Listed> some)
+    public static void add(Connection connection, UUID proposalId, List<VoterCredential> some)
             throws SQLException {
         Sql.of(ADD)
                 .rows(some, one -> Sql.row(proposalId, one.voterId(), one.credential()))
@@ -45,10 +45,10 @@ public final class CredentialRows {
         return Sql.of(FIND).with(proposalId, voterId).first(connection, row -> row.getString(1));
     }
 
-    public static List<Listed> page(Connection connection, UUID proposalId, UUID after, int limit)
-            throws SQLException {
+    public static List<VoterCredential> page(
+            Connection connection, UUID proposalId, UUID after, int limit) throws SQLException {
         return Sql.of(PAGE)
                 .with(proposalId, after, limit)
-                .list(connection, row -> new Listed(Columns.id(row, 1), row.getString(2)));
+                .list(connection, row -> new VoterCredential(Columns.id(row, 1), row.getString(2)));
     }
 }

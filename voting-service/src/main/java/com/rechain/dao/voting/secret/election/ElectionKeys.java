@@ -11,7 +11,7 @@ import java.util.UUID;
  * The server's secrets for one secret vote: its part of the decryption key, and the seed from which
  * the voters' signing keys are derived.
  */
-public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
+public record ElectionKeys(BigInteger serverKey, BigInteger credentialSeed) {
 
     static ElectionKeys random() {
         return new ElectionKeys(Scalars.random(), Scalars.random());
@@ -23,7 +23,8 @@ public record ElectionKeys(BigInteger serverKey, BigInteger ofCredentials) {
      * @param voterId the id in the frozen electorate
      */
     public Credential credential(UUID voterId) {
-        return Credential.of(Digests.hmacSha256(ofCredentials.toByteArray(), Ids.toBytes(voterId)));
+        return Credential.of(
+                Digests.hmacSha256(credentialSeed.toByteArray(), Ids.toBytes(voterId)));
     }
 
     @Override

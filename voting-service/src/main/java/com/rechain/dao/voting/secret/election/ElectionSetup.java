@@ -34,11 +34,11 @@ public class ElectionSetup implements SecretVoteSetup {
     private static final int OPEN_WITHIN_DAYS = 14;
 
     private final Primary primary;
-    private final KeySeal seal;
+    private final ElectionKeyCipher seal;
 
     private final UserServiceClient users;
 
-    ElectionSetup(Primary primary, KeySeal seal, UserServiceClient users) {
+    ElectionSetup(Primary primary, ElectionKeyCipher seal, UserServiceClient users) {
         this.users = users;
         this.primary = primary;
         this.seal = seal;
@@ -56,10 +56,10 @@ public class ElectionSetup implements SecretVoteSetup {
         @Override
         public void addCredentials(Connection connection, List<UUID> voterIds) throws SQLException {
             String uuid = box.secretVote().uuid();
-            List<CredentialRows.Listed> listed =
+            List<CredentialRows.VoterCredential> listed =
                     voterIds.stream()
                             .map(id ->
-                                    new CredentialRows.Listed(
+                                    new CredentialRows.VoterCredential(
                                             id, keys.credential(id).publicIn(uuid).toString()))
                             .toList();
             listed.forEach(one -> credentials.update((one.line() + "\n").getBytes(US_ASCII)));

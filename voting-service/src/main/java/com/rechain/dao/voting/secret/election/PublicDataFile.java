@@ -42,22 +42,23 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
      *
      * @param hash covers the totals and all ballots
      */
-    public record Added(String tally, String hash) {}
+    public record EncryptedTotals(String tally, String hash) {}
 
     /** Adds the ballots up. Their proofs were checked when they were cast. */
-    public Added addUp() {
+    public EncryptedTotals addUp() {
         Election election = Election.parse(stored.election());
         PublicDataWriter writer =
                 begin(OutputStream.nullOutputStream(), election, new ArrayList<>());
         WeightedSum sum = new WeightedSum(election);
-        for (SecretBallotRows.Counted ballot :
-                (Iterable<SecretBallotRows.Counted>) ballots(Integer.MAX_VALUE)::iterator) {
+        for (SecretBallotRows.WeightedEncryptedBallot ballot :
+                (Iterable<SecretBallotRows.WeightedEncryptedBallot>)
+                        ballots(Integer.MAX_VALUE)::iterator) {
             writer.ballot(ballot.text());
             sum.add(EncryptedBallot.readChecked(ballot.text()), ballot.weight());
         }
         EncryptedTally tally = sum.tally();
         String text = tally.text(election);
-        return new Added(text, writer.close(text, tally.cast()));
+        return new EncryptedTotals(text, writer.close(text, tally.cast()));
     }
 
     /** Writes the file, once the ballots are added up. Decryptions appear only with the result. */
@@ -89,7 +90,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
         return new PublicDataWriter(out, box.startsAt(), election, stored.trustees(), weights);
     }
 
-    private Stream<SecretBallotRows.Counted> ballots(int length) {
+    private Stream<SecretBallotRows.WeightedEncryptedBallot> ballots(int length) {
         return Stream.iterate(
                         page(Ids.BEFORE_ALL, length),
                         page -> !page.isEmpty(),
@@ -100,7 +101,7 @@ public record PublicDataFile(Box box, SecretElection stored, Reads reads) {
                 .flatMap(List::stream);
     }
 
-    private List<SecretBallotRows.Counted> page(UUID after, int length) {
+    private List<SecretBallotRows.WeightedEncryptedBallot> page(UUID after, int length) {
         return reads.read(connection ->
                 SecretBallotRows.counted(connection, box.proposalId(), after, length));
     }

@@ -28,21 +28,22 @@ public final class SecretBallotRows {
     private SecretBallotRows() {}
 
     /** Whether a voter has sent this same ballot before. */
-    public enum Seen {
+    public enum BallotHistory {
         NEVER,
         CURRENT,
         REPLACED
     }
 
     /** A ballot that counts, with its current weight. */
-    record Counted(UUID voterId, BigInteger weight, String text) {}
+    record WeightedEncryptedBallot(UUID voterId, BigInteger weight, String text) {}
 
     /** The statement that stores a voter's ballot, replacing any earlier one. */
     public static Sql putting(UUID proposalId, UUID voterId, String ballot) {
         return Sql.of(PUT).with(proposalId, voterId, ballot);
     }
 
-    public static Seen seen(Connection connection, UUID proposalId, UUID voterId, String choice)
+    public static BallotHistory seen(
+            Connection connection, UUID proposalId, UUID voterId, String choice)
             throws SQLException {
         return Sql.of(HISTORY)
                 .with(choice, proposalId, voterId)
@@ -51,10 +52,12 @@ public final class SecretBallotRows {
                         row -> {
                             int revision = row.getInt(1);
                             return revision == 0
-                                    ? Seen.NEVER
-                                    : revision == row.getInt(2) ? Seen.CURRENT : Seen.REPLACED;
+                                    ? BallotHistory.NEVER
+                                    : revision == row.getInt(2)
+                                            ? BallotHistory.CURRENT
+                                            : BallotHistory.REPLACED;
                         })
-                .orElse(Seen.NEVER);
+                .orElse(BallotHistory.NEVER);
     }
 
     /**
@@ -62,14 +65,14 @@ public final class SecretBallotRows {
      *
      * @param length the number of characters to read of each
      */
-    static List<Counted> counted(Connection connection, UUID proposalId, UUID after, int length)
-            throws SQLException {
+    static List<WeightedEncryptedBallot> counted(
+            Connection connection, UUID proposalId, UUID after, int length) throws SQLException {
         return Sql.of(COUNTED)
                 .with(length, proposalId, after, PAGE)
                 .list(
                         connection,
                         row ->
-                                new Counted(
+                                new WeightedEncryptedBallot(
                                         Columns.id(row, 1),
                                         Columns.number(row, 2),
                                         row.getString(3)));

@@ -99,7 +99,7 @@ public final class SecretElectionRows {
     }
 
     /** Delays closing until {@code until}, for timely ballots that still await their check. */
-    public static int noteChecking(Connection connection, UUID proposalId, Instant until)
+    public static int delayClosing(Connection connection, UUID proposalId, Instant until)
             throws SQLException {
         return Sql.of(CHECKING).with(until, proposalId).update(connection);
     }
@@ -116,20 +116,22 @@ public final class SecretElectionRows {
         return Sql.of(CLAIM).with(until, proposalId, now).update(connection) == 1;
     }
 
-    /** Releases a claim and sets the next due time, unless {@link #wake} has changed it since. */
+    /**
+     * Releases a claim and sets the next due time, unless {@link #makeDue} has changed it since.
+     */
     public static int release(Connection connection, UUID proposalId, Instant until, Instant next)
             throws SQLException {
         return Sql.of(RELEASE).with(next, proposalId, until).update(connection);
     }
 
     /** Makes the vote's next step due now; returns 0 if the vote is already finished. */
-    public static int wake(Connection connection, UUID proposalId, Instant now)
+    public static int makeDue(Connection connection, UUID proposalId, Instant now)
             throws SQLException {
         return Sql.of(WAKE).with(now, proposalId).update(connection);
     }
 
     /** Extends the trustees' deadline by the days that the vote waited for its paper sheet. */
-    public static void prolong(Connection connection, UUID proposalId, long days)
+    public static void extendDeadline(Connection connection, UUID proposalId, long days)
             throws SQLException {
         Sql.of(PROLONG).with(days, proposalId).update(connection);
     }
@@ -145,7 +147,8 @@ public final class SecretElectionRows {
      *
      * @param totals null for a vote that is never decrypted
      */
-    public static int end(Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)
+    public static int finishAndDeleteKeys(
+            Connection connection, UUID proposalId, @Nullable List<BigInteger> totals)
             throws SQLException {
         String text =
                 totals == null

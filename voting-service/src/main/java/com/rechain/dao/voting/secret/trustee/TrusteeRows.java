@@ -25,7 +25,7 @@ public final class TrusteeRows {
             "INSERT INTO trustee (space_id, group_id, seat, user_id) VALUES (?, ?, ?, ?)";
     private static final String SEND =
             "UPDATE trustee SET %s = ?, sent_at = ? WHERE space_id = ? AND group_id = ? AND seat = ?";
-    private static final String MOVE =
+    private static final String SET_STATE =
             "UPDATE trustee_group SET state = ? WHERE space_id = ? AND id = ?";
     private static final String RETIRE =
             "UPDATE trustee_group SET state = 'RETIRED' WHERE space_id = ? AND state = ?";
@@ -87,9 +87,9 @@ public final class TrusteeRows {
                 == 1;
     }
 
-    static int move(Connection connection, UUID spaceId, UUID id, TrusteeGroup.State to)
+    static int setState(Connection connection, UUID spaceId, UUID id, TrusteeGroup.State to)
             throws SQLException {
-        return Sql.of(MOVE).with(to, spaceId, id).update(connection);
+        return Sql.of(SET_STATE).with(to, spaceId, id).update(connection);
     }
 
     static void retire(Connection connection, UUID spaceId, TrusteeGroup.State state)

@@ -73,7 +73,7 @@ class TrusteeService {
     /** Retires a trustee group. Votes that have already opened still use it. */
     Optional<Problem> dismiss(UUID spaceId, UUID groupId) {
         return primary.call(connection ->
-                TrusteeRows.move(connection, spaceId, groupId, TrusteeGroup.State.RETIRED))
+                TrusteeRows.setState(connection, spaceId, groupId, TrusteeGroup.State.RETIRED))
                         == 0
                 ? Optional.of(noGroup())
                 : Optional.empty();
@@ -133,7 +133,7 @@ class TrusteeService {
             throws SQLException {
         if (group.round().isEmpty()) {
             TrusteeRows.retire(connection, group.spaceId(), TrusteeGroup.State.READY);
-            TrusteeRows.move(connection, group.spaceId(), group.id(), TrusteeGroup.State.READY);
+            TrusteeRows.setState(connection, group.spaceId(), group.id(), TrusteeGroup.State.READY);
         } else if (group.round().get() != sent) {
             Instant since = clock.instant().minus(NOTIFY_AFTER_SILENCE);
             notifyTrustees(

@@ -8,9 +8,9 @@ import com.rechain.dao.platform.domain.token.WalletSignatureApi.SignedHash;
 import com.rechain.dao.tally.chain.Hex;
 import com.rechain.dao.tally.chain.signature.TokenBallot;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.Phase;
 import com.rechain.dao.voting.box.ballot.CastOutcome;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
@@ -55,7 +55,7 @@ class ContractSignatureCheck {
     private final Cache<SignedHash, Long> accepted =
             Caffeine.newBuilder().maximumSize(200).expireAfterWrite(Duration.ofMinutes(1)).build();
 
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final ElectorateReads electorate;
     private final BallotReads ballots;
     private final WalletSignatureApi contracts;
@@ -63,7 +63,7 @@ class ContractSignatureCheck {
     private final ExecutorService virtualThreads;
 
     ContractSignatureCheck(
-            Boxes boxes,
+            BallotBoxes boxes,
             ElectorateReads electorate,
             BallotReads ballots,
             @RestClient WalletSignatureApi contracts,
@@ -109,7 +109,7 @@ class ContractSignatureCheck {
      * new owners.
      */
     private Optional<CastOutcome> repeat(SubmittedBallot cast, WalletSignature claimed) {
-        return ballots.mine(cast.box(), cast.voterId())
+        return ballots.findOwn(cast.box(), cast.voterId())
                 .filter(stored ->
                         stored.revision() == claimed.revision()
                                 && stored.current().hasSameContentAs(cast))

@@ -14,7 +14,7 @@ import com.rechain.dao.voting.box.ballot.CastResponse;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.box.ballot.WalletSignature;
-import com.rechain.dao.voting.box.kind.ForKind;
+import com.rechain.dao.voting.box.kind.ForVoteKind;
 import com.rechain.dao.voting.box.token.TokenKind;
 import com.rechain.dao.voting.casting.BallotAuthorization;
 import com.rechain.dao.voting.casting.BallotRequest;
@@ -23,7 +23,7 @@ import com.rechain.dao.voting.casting.SubmitOutcome;
 import com.rechain.dao.voting.casting.SubmitOutcome.Decided;
 import com.rechain.dao.voting.casting.SubmitOutcome.RefusedSignature;
 import com.rechain.dao.voting.casting.writer.decision.BallotDecision;
-import com.rechain.dao.voting.token.holder.HolderLookup;
+import com.rechain.dao.voting.token.holder.TokenHolderLookup;
 import io.quarkus.virtual.threads.VirtualThreads;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -39,17 +39,17 @@ import org.jspecify.annotations.Nullable;
  * not signed, so others could use it up.
  */
 @ApplicationScoped
-@ForKind(TokenKind.class)
+@ForVoteKind(TokenKind.class)
 class SignatureAuthorization implements BallotAuthorization {
     private final BallotService ballots;
     private final SignatureCheck signatures;
-    private final HolderLookup holders;
+    private final TokenHolderLookup holders;
     private final ExecutorService virtualThreads;
 
     SignatureAuthorization(
             BallotService ballots,
             SignatureCheck signatures,
-            HolderLookup holders,
+            TokenHolderLookup holders,
             @VirtualThreads ExecutorService virtualThreads) {
         this.ballots = ballots;
         this.signatures = signatures;

@@ -22,13 +22,13 @@ import java.util.concurrent.CompletionStage;
 @ApplicationScoped
 public class SignatureCheck {
     private final TypedBallots typed;
-    private final RecoveryPool pool;
+    private final KeyRecoveryPool pool;
     private final ContractSignatureCheck contracts;
     private final MeterRegistry metrics;
 
     SignatureCheck(
             TypedBallots typed,
-            RecoveryPool pool,
+            KeyRecoveryPool pool,
             ContractSignatureCheck contracts,
             MeterRegistry metrics) {
         this.typed = typed;
@@ -38,13 +38,13 @@ public class SignatureCheck {
         // Register the counters at zero, so that rates include the first count.
         List.of("key", "contract", "invalid", "skipped", "busy", "unavailable")
                 .forEach(this::counter);
-        Gauge.builder("dao.ballot.signatures.waiting", pool, RecoveryPool::waiting)
+        Gauge.builder("dao.ballot.signatures.waiting", pool, KeyRecoveryPool::waiting)
                 .register(metrics);
     }
 
     /** Checks a signature and counts the outcome. Never blocks. */
     public CompletionStage<SignatureOutcome> check(SubmittedBallot cast, WalletSignature claimed) {
-        return typed.of(cast, claimed.voter(), claimed.revision())
+        return typed.build(cast, claimed.voter(), claimed.revision())
                 .thenCompose(ballot -> check(cast, claimed, ballot))
                 .thenApply(outcome -> {
                     counter(outcome.label()).increment();

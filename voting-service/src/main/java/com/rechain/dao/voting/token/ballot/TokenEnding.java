@@ -1,6 +1,6 @@
 package com.rechain.dao.voting.token.ballot;
 
-import com.rechain.dao.voting.box.kind.ForKind;
+import com.rechain.dao.voting.box.kind.ForVoteKind;
 import com.rechain.dao.voting.box.token.SignatureConfig;
 import com.rechain.dao.voting.box.token.TokenKind;
 import com.rechain.dao.voting.counting.closing.VoteEnding;
@@ -11,7 +11,7 @@ import java.time.Duration;
  * Delays the count of a token vote, because a blockchain node may still be checking a signature.
  */
 @ApplicationScoped
-@ForKind(TokenKind.class)
+@ForVoteKind(TokenKind.class)
 class TokenEnding implements VoteEnding {
     private final SignatureConfig signatures;
 

@@ -98,7 +98,7 @@ public class TypedBallotResource {
                     responses.invalid(faults.getFirst());
             case Parsed.Accepted<SubmittedBallot>(SubmittedBallot cast) -> {
                 int revision = request.revision() == null ? nextRevision(cast) : request.revision();
-                TokenBallot ballot = typed.of(cast, voter, revision).join();
+                TokenBallot ballot = typed.build(cast, voter, revision).join();
                 yield Response.ok(new BallotToSign(ballot.typedData().toString())).build();
             }
         };

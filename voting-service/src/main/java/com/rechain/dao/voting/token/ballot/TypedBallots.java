@@ -45,7 +45,7 @@ public class TypedBallots {
     }
 
     /** Builds the typed data that the voter signs for this ballot. Never blocks. */
-    public CompletableFuture<TokenBallot> of(SubmittedBallot cast, Address voter, int revision) {
+    public CompletableFuture<TokenBallot> build(SubmittedBallot cast, Address voter, int revision) {
         Box box = cast.box();
         JsonNode chosen = StrictJson.parse(cast.choice()).orElseThrow();
         String choice = ChoiceWords.of(chosen, box.choices());

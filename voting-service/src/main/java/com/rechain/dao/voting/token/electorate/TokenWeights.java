@@ -12,10 +12,10 @@ import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.electorate.freeze.ElectorateConfig;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSource;
 import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource;
-import com.rechain.dao.voting.box.kind.ForKind;
+import com.rechain.dao.voting.box.kind.ForVoteKind;
 import com.rechain.dao.voting.box.token.TokenKind;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The weights of a token vote: the balances that user-service has read from the chain. */
 @ApplicationScoped
-@ForKind(TokenKind.class)
+@ForVoteKind(TokenKind.class)
 class TokenWeights implements WeightSource {
     private final TokenReadingsApi readings;
     private final SpacesApi spaces;
@@ -44,27 +44,27 @@ class TokenWeights implements WeightSource {
     }
 
     @Override
-    public ElectorateSource open(Lease lease, Box box, int pageSize) {
+    public ElectorateSource open(FreezeLease lease, Box box, int pageSize) {
         TokenRule token = Objects.requireNonNull(box.rules().token());
         HolderPage first = page(token, box, null, pageSize);
-        return new HolderSource(
+        return new TokenHolderSource(
                 token,
                 spaces.space(box.spaceId()).weightUnit(),
                 first,
                 after -> page(token, box, after, pageSize),
-                HolderSource.Limits.USUAL);
+                TokenHolderSource.Limits.USUAL);
     }
 
     @Override
     public Optional<Failure> missedDeadline(Box box, Instant now) {
-        return ReadingWait.of(box, config).isOver(now)
+        return BalanceWaitPolicy.of(box, config).isOver(now)
                 ? Optional.of(Failure.NODES_FAILED)
                 : Optional.empty();
     }
 
     @Override
     public Recovery recover(Box box, RuntimeException cause, Instant now) {
-        Duration pause = ReadingWait.of(box, config).pauseAt(now);
+        Duration pause = BalanceWaitPolicy.of(box, config).pauseAt(now);
         return switch (cause) {
             case TooManyHoldersException _ -> new Recovery.Cancel(Failure.TOO_MANY_HOLDERS);
             case SupplyMismatchException _ -> new Recovery.Cancel(Failure.SUPPLY_MISMATCH);

@@ -28,9 +28,9 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 public class HolderResource {
     private final BoxAccess access;
-    private final HolderLookup holders;
+    private final TokenHolderLookup holders;
 
-    HolderResource(BoxAccess access, HolderLookup holders) {
+    HolderResource(BoxAccess access, TokenHolderLookup holders) {
         this.access = access;
         this.holders = holders;
     }

@@ -178,12 +178,12 @@ class FormerMemberIT {
         VoterClient stranger = VoterClient.of(users.aSpace().aMember(5));
         Proposal proposal = votes.open(Proposal.running(space.id()));
 
-        users.goAway();
+        users.startOutage();
         try {
             voter.cast(proposal, 1).then().statusCode(201);
             stranger.cast(proposal, 1).then().statusCode(404);
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 }

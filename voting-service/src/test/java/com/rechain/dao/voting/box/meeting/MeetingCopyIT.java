@@ -56,11 +56,11 @@ class MeetingCopyIT {
         announce(hall);
         hall.meeting.json().put("state", "CANCELED");
         hall.meeting.markChanged();
-        proposals.goAway();
+        proposals.startOutage();
         try {
             announce(hall);
         } finally {
-            proposals.comeBack();
+            proposals.clearFaults();
         }
 
         Votes.await(() -> "CANCELED".equals(hall.get(hall.chair, "").extract().path("state")));
@@ -81,16 +81,17 @@ class MeetingCopyIT {
                         chair,
                         null);
         List<JournalEntry> entries =
-                IntStream.rangeClosed(1, JournalRows.PAGE + 2)
+                IntStream.rangeClosed(1, AttendanceJournalRows.PAGE + 2)
                         .mapToObj(number -> new JournalEntry(number, false, line, null))
                         .toList();
         // The first statement of a shape goes into the catalogue of queries, so it is kept short.
         List<JournalEntry> read =
                 primary.transact(connection -> {
-                    JournalRows.append(connection, hall.meeting.id(), entries.subList(0, 1));
-                    JournalRows.append(
+                    AttendanceJournalRows.append(
+                            connection, hall.meeting.id(), entries.subList(0, 1));
+                    AttendanceJournalRows.append(
                             connection, hall.meeting.id(), entries.subList(1, entries.size()));
-                    return JournalRows.after(connection, hall.meeting.id(), 0);
+                    return AttendanceJournalRows.after(connection, hall.meeting.id(), 0);
                 });
 
         assertThat(read).isEqualTo(entries);

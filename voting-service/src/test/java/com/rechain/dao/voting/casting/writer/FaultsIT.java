@@ -98,7 +98,7 @@ class FaultsIT {
         setAcquisitionTimeout(usualAcquisitionTimeout);
         writers.stop(writer);
         Instant now = Instant.now();
-        Votes.await(() -> monitor.state().shows(now));
+        Votes.await(() -> monitor.state().hasAppliedUpTo(now));
         Votes.await(() -> announcements.lease().holds());
     }
 
@@ -117,7 +117,7 @@ class FaultsIT {
     void withThePrimaryAwayABallotIsRefusedWithinASecondReadsGoOnAndItCanBeSentAgain() {
         // The replica cannot serve what it has not received yet.
         Instant now = Instant.now();
-        Votes.await(() -> monitor.state().shows(now));
+        Votes.await(() -> monitor.state().hasAppliedUpTo(now));
         BackingServer primary = backing.primary().server();
         primary.kill();
         try {

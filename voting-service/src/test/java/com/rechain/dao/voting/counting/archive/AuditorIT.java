@@ -266,11 +266,11 @@ class AuditorIT {
                         "items.after",
                         contains("30"));
         read(link, "/weight-changes?cursor=broken").statusCode(400);
-        users.goAway();
+        users.startOutage();
         try {
             read(link, "/weight-changes").statusCode(503);
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

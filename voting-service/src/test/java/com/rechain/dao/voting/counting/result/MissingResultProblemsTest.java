@@ -60,7 +60,7 @@ class MissingResultProblemsTest {
     @ParameterizedTest
     @EnumSource(BoxState.class)
     void theArchiveIsOfferedOnlyIfThereIsOrWillBeOne(BoxState state) {
-        String detail = MissingResultProblems.secret(status(state)).detail();
+        String detail = MissingResultProblems.secretVoteProblem(status(state)).detail();
 
         assertThat(detail.contains("archive proves")).isEqualTo(state == BoxState.CLOSED);
         assertThat(detail.contains("archive")).isEqualTo(state != BoxState.CANCELED);

@@ -16,7 +16,7 @@ import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogHead;
 import com.rechain.dao.voting.log.store.LogHeadRows;
 import com.rechain.dao.voting.log.store.LogQueueRows;
-import com.rechain.dao.voting.log.store.LogQueueRows.Queued;
+import com.rechain.dao.voting.log.store.LogQueueRows.QueuedEntries;
 import com.rechain.dao.voting.support.PublicLog;
 import com.rechain.dao.voting.support.Votes;
 import io.quarkus.test.junit.QuarkusTest;
@@ -97,7 +97,9 @@ class SequencerIT {
                 last.size());
         Sequencer started =
                 new Sequencer(
-                        new Origins("localhost:8080", signer, () -> {}), signer, ShardSlot.COUNT);
+                        new LogOriginTracker("localhost:8080", signer, () -> {}),
+                        signer,
+                        ShardSlot.COUNT);
 
         Votes.await(() -> {
             primary.call(started::step);
@@ -162,11 +164,13 @@ class SequencerIT {
     private Void withoutLease(AtomicBoolean done, Map<Long, Set<String>> roots) {
         Sequencer rival =
                 new Sequencer(
-                        new Origins("rival.example", signer, () -> {}), signer, ShardSlot.COUNT);
+                        new LogOriginTracker("rival.example", signer, () -> {}),
+                        signer,
+                        ShardSlot.COUNT);
         while (!done.get()) {
             primary.call(connection -> {
                 LogHead head = LogHeadRows.find(connection);
-                List<Queued> batch = LogQueueRows.oldest(connection, 3);
+                List<QueuedEntries> batch = LogQueueRows.oldest(connection, 3);
                 if (head.signed() == null || batch.isEmpty()) {
                     return false;
                 }

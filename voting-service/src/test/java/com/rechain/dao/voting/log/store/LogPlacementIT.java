@@ -22,7 +22,7 @@ class LogPlacementIT {
     void onShardsItReturnsOnlyOnceTheRecordHasItsPosition() {
         UUID id = Ids.next();
         List<VoteRecord.Kind> kinds = List.of(VoteRecord.Kind.RESULT, VoteRecord.Kind.CANCELED);
-        LogPlacement placement = new LogPlacement(primary, true);
+        LogPositionWaiter placement = new LogPositionWaiter(primary, true);
         primary.transact(
                 connection -> LogRecordRows.append(connection, MeetingRecords.canceled(id, null)));
         var entry =

@@ -80,12 +80,13 @@ class LogPeerIT {
             PublicLog.grow(primary, growth);
             long size = PublicLog.checkpoint().size();
             // A new one each time, which learns from the witness what it has cosigned.
-            Witnessing witnessing = new Witnessing(settings, log, primary, metrics);
+            CosignatureCollector witnessing =
+                    new CosignatureCollector(settings, log, primary, metrics);
             Votes.await(() -> cosignedSize(witnessing, key) >= size);
         }
     }
 
-    private static long cosignedSize(Witnessing witnessing, NoteKey key) {
+    private static long cosignedSize(CosignatureCollector witnessing, NoteKey key) {
         try {
             witnessing.collect();
         } catch (InterruptedException e) {

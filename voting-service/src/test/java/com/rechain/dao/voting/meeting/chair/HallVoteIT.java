@@ -11,8 +11,8 @@ import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -37,7 +37,7 @@ class HallVoteIT {
     @Inject Votes votes;
     @Inject MovableClock clock;
     @Inject Primary primary;
-    @Inject Floors floors;
+    @Inject MeetingFloors floors;
     @Inject ChairService chair;
 
     private Hall hall;
@@ -150,7 +150,7 @@ class HallVoteIT {
         UUID item = hall.motion();
         Proposal first = hall.open(item);
         VoterClient newcomer = hall.member(1);
-        hall.space.weigh(ada.userId(), Instant.now(), BigInteger.TEN);
+        hall.space.setWeight(ada.userId(), Instant.now(), BigInteger.TEN);
         hall.checkIn(ada, newcomer);
         ada.cast(first, 1).then().body("weight", equalTo("3"));
         newcomer.cast(first, 1).then().body("code", equalTo("not-eligible"));
@@ -195,7 +195,7 @@ class HallVoteIT {
     void ofTwoOpeningsThatSawNoOpenVoteTheSecondIsRefused() {
         UUID first = hall.motion();
         OpenVoteRequest second = new OpenVoteRequest(hall.motion(), null, null, null, null);
-        FloorState seen = floors.read(hall.meeting.id()).orElseThrow();
+        MeetingFloorState seen = floors.read(hall.meeting.id()).orElseThrow();
         hall.open(first);
 
         assertThatThrownBy(() -> chair.open(seen, hall.chair.userId(), second))
@@ -258,7 +258,7 @@ class HallVoteIT {
     void withoutProposalServiceAVoteIsClosedButNoneOpens() {
         UUID item = hall.motion();
         Proposal vote = hall.open(item);
-        proposals.goAway();
+        proposals.startOutage();
         try {
             hall.checkIn(ada);
             ada.cast(vote, 1).then().statusCode(201);
@@ -266,7 +266,7 @@ class HallVoteIT {
             hall.post(hall.chair, "/votes", Map.of("subjectId", item, "kind", "AGAIN"))
                     .statusCode(503);
         } finally {
-            proposals.comeBack();
+            proposals.clearFaults();
         }
     }
 }

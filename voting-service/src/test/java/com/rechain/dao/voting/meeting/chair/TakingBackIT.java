@@ -19,7 +19,7 @@ import com.rechain.dao.test.backing.SharedBacking;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.meeting.StepRecords;
+import com.rechain.dao.voting.box.meeting.MeetingStepRecords;
 import com.rechain.dao.voting.meeting.sheet.Tellers;
 import com.rechain.dao.voting.support.Hall;
 import com.rechain.dao.voting.support.Proposal;
@@ -139,7 +139,7 @@ class TakingBackIT {
         assertThat(
                         Hall.logged(
                                 primary,
-                                StepRecords.addendaId(hall.meeting.id()),
+                                MeetingStepRecords.addendaId(hall.meeting.id()),
                                 VoteRecord.Kind.MINUTES))
                 .hasSize(1);
         Tellers.verified(hall);

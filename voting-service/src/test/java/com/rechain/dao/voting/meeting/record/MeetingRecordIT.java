@@ -88,7 +88,7 @@ class MeetingRecordIT {
                 .containsExactly("ACTIVE", "DEFEATED");
         clock.run();
 
-        hall.space.weigh(ada.userId(), Instant.now(), BigInteger.TEN);
+        hall.space.setWeight(ada.userId(), Instant.now(), BigInteger.TEN);
         hall.get(ada, "/record")
                 .body("minutes", nullValue(), "attendees.weight", containsInAnyOrder("2", "3", "4"))
                 .body(
@@ -119,7 +119,7 @@ class MeetingRecordIT {
     void aVoteThatIsEnteredAfterwardsHasThePeopleAndWeightsOfItsTime() {
         UUID item = hall.motion();
         Instant heldAt = Instant.now().minusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
-        hall.space.weigh(ada.userId(), heldAt.plusSeconds(1), BigInteger.TEN);
+        hall.space.setWeight(ada.userId(), heldAt.plusSeconds(1), BigInteger.TEN);
         hall.checkIn(ben);
         VoterClient excluded = VoterClient.of(UUID.randomUUID());
         hall.space.invitations().accept(hall.space.invitations().invite(1), excluded.userId());

@@ -34,7 +34,7 @@ class FloorStreamIT {
 
     @Inject Votes votes;
     @Inject MovableClock clock;
-    @Inject FloorEvents events;
+    @Inject MeetingFloorEvents events;
 
     @TestHTTPResource("/")
     URI service;
@@ -130,11 +130,12 @@ class FloorStreamIT {
     @Test
     void aFeedWithoutAnnouncementsPolls() throws InterruptedException {
         UUID item = hall.motion();
-        FloorFeed feed =
-                new FloorFeed(
+        MeetingFloorFeed feed =
+                new MeetingFloorFeed(
                         hall.meeting.id(),
                         events,
-                        new FloorPace(Duration.ofDays(1), Duration.ofDays(1), System.nanoTime()));
+                        new MeetingUpdateThrottle(
+                                Duration.ofDays(1), Duration.ofDays(1), System.nanoTime()));
         feed.newest();
         hall.open(item);
 

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.tally.record.VoteRecord.Kind;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeUserService;
-import com.rechain.dao.voting.box.Boxes;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.proposal.ProposalServiceClient;
 import com.rechain.dao.voting.log.store.LogEntryRows;
 import com.rechain.dao.voting.log.store.LogRecordRows;
@@ -37,7 +37,7 @@ class MeetingLogOrderIT {
     @Inject Primary primary;
     @Inject ProposalServiceClient publications;
     @Inject ObjectMapper json;
-    @Inject Boxes boxes;
+    @Inject BallotBoxes boxes;
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

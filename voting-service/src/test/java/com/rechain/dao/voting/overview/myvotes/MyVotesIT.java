@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.platform.lease.PartMark;
+import com.rechain.dao.platform.lease.PagePartCacheRules;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.time.Micros;
@@ -80,7 +80,7 @@ class MyVotesIT {
         Proposal waiting = votes.open(Proposal.running(space.id()));
         awaitPending(voter, waiting);
 
-        users.goAway();
+        users.startOutage();
         try {
             voter.with()
                     .get(OVERVIEW)
@@ -89,7 +89,7 @@ class MyVotesIT {
                     .body("pending.items.proposalId", equalTo(ids(waiting)))
                     .body("ineligible", nullValue());
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 
@@ -114,7 +114,7 @@ class MyVotesIT {
 
         voter.get("/ballot/status", proposal)
                 .then()
-                .header("Cache-Control", Caching.NO_STORE)
+                .header("Cache-Control", CacheControlValues.NO_STORE)
                 .body("ballot.choice", equalTo(2));
     }
 
@@ -327,7 +327,8 @@ class MyVotesIT {
         Votes.await(() ->
                 !voter.with().get(VOTES).jsonPath().getString("items[0].state").equals("ACTIVE"));
 
-        JsonPath part = voter.with().header(PartMark.HEADER, "true").get(OVERVIEW).jsonPath();
+        JsonPath part =
+                voter.with().header(PagePartCacheRules.HEADER, "true").get(OVERVIEW).jsonPath();
 
         assertThat(part.getList("voted.proposalId"))
                 .isEqualTo(

@@ -10,10 +10,10 @@ import com.rechain.dao.test.event.EventStream.Event;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.counting.tally.TallyReading;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.counting.tally.TallyService;
 import com.rechain.dao.voting.counting.tally.TallyView;
+import com.rechain.dao.voting.counting.tally.VersionedTally;
 import com.rechain.dao.voting.overview.summary.SharedSummaries;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
@@ -45,7 +45,7 @@ class StreamIT {
     @Inject StreamConfig config;
     @Inject SharedSummaries summaries;
     @Inject TallyService tallies;
-    @Inject Boxes boxes;
+    @Inject BallotBoxes boxes;
 
     private final List<EventStream> streams = new ArrayList<>();
     private FakeSpace space;
@@ -120,7 +120,7 @@ class StreamIT {
         voter.cast(one, 1).then().statusCode(201);
         second.cast(other, 2).then().statusCode(201);
 
-        List<TallyReading> together =
+        List<VersionedTally> together =
                 summaries.readTallies(
                         List.of(one.id(), other.id(), hidden.id()), ReplicaReads.NEWEST);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.http.auth.Caller;
 import com.rechain.dao.test.fake.TestSettings;
 import com.rechain.dao.voting.overview.stream.StreamLimits.Admission;
-import com.rechain.dao.voting.overview.stream.StreamLimits.Holder;
+import com.rechain.dao.voting.overview.stream.StreamLimits.StreamOwner;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class StreamLimitsTest {
     private static final String ADDRESS = "192.0.2.1";
 
     private final StreamLimits limits = new StreamLimits(CONFIG);
-    private final Holder ada = account();
+    private final StreamOwner ada = account();
 
     @Test
     void anAccountHasItsOwnLimitWhateverItsAddress() {
@@ -40,13 +40,13 @@ class StreamLimitsTest {
     @Test
     void callersWithoutATokenShareTheLimitOfTheirAddress() {
         for (int i = 0; i < 3; i++) {
-            assertThat(limits.open(Holder.of(Optional.empty(), ADDRESS)))
+            assertThat(limits.open(StreamOwner.of(Optional.empty(), ADDRESS)))
                     .isEqualTo(Admission.ADMITTED);
         }
 
-        assertThat(limits.open(Holder.of(Optional.empty(), ADDRESS)))
+        assertThat(limits.open(StreamOwner.of(Optional.empty(), ADDRESS)))
                 .isEqualTo(Admission.CALLER_FULL);
-        assertThat(limits.open(Holder.of(Optional.empty(), "192.0.2.2")))
+        assertThat(limits.open(StreamOwner.of(Optional.empty(), "192.0.2.2")))
                 .isEqualTo(Admission.ADMITTED);
     }
 
@@ -75,16 +75,16 @@ class StreamLimitsTest {
 
     @Test
     void anIpv6NetworkCountsAsOneAddress() {
-        Holder one = Holder.of(Optional.empty(), "2001:db8:1:2::1");
+        StreamOwner one = StreamOwner.of(Optional.empty(), "2001:db8:1:2::1");
 
-        assertThat(Holder.of(Optional.empty(), "2001:db8:1:2:ffff::9")).isEqualTo(one);
-        assertThat(Holder.of(Optional.empty(), "2001:db8:1:3::1")).isNotEqualTo(one);
-        assertThat(Holder.of(Optional.empty(), "no address"))
-                .isEqualTo(Holder.of(Optional.empty(), ""));
+        assertThat(StreamOwner.of(Optional.empty(), "2001:db8:1:2:ffff::9")).isEqualTo(one);
+        assertThat(StreamOwner.of(Optional.empty(), "2001:db8:1:3::1")).isNotEqualTo(one);
+        assertThat(StreamOwner.of(Optional.empty(), "no address"))
+                .isEqualTo(StreamOwner.of(Optional.empty(), ""));
     }
 
-    private static Holder account() {
+    private static StreamOwner account() {
         Caller caller = new Caller(UUID.randomUUID(), "ada", UUID.randomUUID(), Instant.MAX);
-        return Holder.of(Optional.of(caller), ADDRESS);
+        return StreamOwner.of(Optional.of(caller), ADDRESS);
     }
 }

@@ -7,13 +7,13 @@ import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.nullValue;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.tally.rules.SystemName;
 import com.rechain.dao.test.fake.FakeProposalService;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.test.statement.StatementsAbout;
+import com.rechain.dao.test.statement.StatementsWithId;
 import com.rechain.dao.voting.support.Proposal;
 import com.rechain.dao.voting.support.VoterClient;
 import com.rechain.dao.voting.support.Votes;
@@ -67,7 +67,7 @@ class VoteSummaryIT {
         summaries
                 .then()
                 .statusCode(200)
-                .header("Cache-Control", Caching.FOR_THE_CALLER)
+                .header("Cache-Control", CacheControlValues.FOR_THE_CALLER)
                 .body("items.proposalId", contains(idOf(untouched), idOf(approval), idOf(basic)))
                 .body("items[0].authorId", equalTo(FakeProposalService.AUTHOR))
                 .body("items.state", contains("ACTIVE", "ACTIVE", "ACTIVE"))
@@ -133,12 +133,12 @@ class VoteSummaryIT {
 
         find(member.with(), secret, open)
                 .then()
-                .header("Cache-Control", Caching.NO_STORE)
+                .header("Cache-Control", CacheControlValues.NO_STORE)
                 .body("items.proposalId", contains(idOf(secret), idOf(open)));
         find(small.with(), secret, open).then().body("items.proposalId", contains(idOf(open)));
         find(given(), secret, open, running())
                 .then()
-                .header("Cache-Control", Caching.FOR_EVERYONE)
+                .header("Cache-Control", CacheControlValues.FOR_EVERYONE)
                 .header("Cache-Tag", "space:" + space.id())
                 .body("items.proposalId", contains(idOf(open)))
                 .body("items.voted", contains(false));
@@ -168,7 +168,7 @@ class VoteSummaryIT {
         small.cast(votes.open(running()), 1);
 
         List<String> statements =
-                StatementsAbout.during(
+                StatementsWithId.during(
                         second.id(),
                         () ->
                                 find(small.with(), first, second)

@@ -40,7 +40,7 @@ class LastBallotsIT {
     @Inject Votes votes;
     @Inject MovableClock clock;
     @Inject ProofPool pool;
-    @Inject LastBallots last;
+    @Inject SecretVoteCloseDelay last;
     @Inject VoteCloser closer;
     @Inject Primary primary;
 

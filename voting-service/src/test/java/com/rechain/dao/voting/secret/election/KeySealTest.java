@@ -30,7 +30,7 @@ class KeySealTest {
                 .isInstanceOf(IllegalStateException.class);
     }
 
-    private static KeySeal seal(String internal, String... own) {
-        return new KeySeal(SecretSettings.of(own), () -> Optional.of(internal));
+    private static ElectionKeyCipher seal(String internal, String... own) {
+        return new ElectionKeyCipher(SecretSettings.of(own), () -> Optional.of(internal));
     }
 }

@@ -8,8 +8,8 @@ import com.rechain.dao.tally.chain.signature.TokenBallot;
 import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.ballot.Ballots;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.box.ballot.WalletSignature;
@@ -38,7 +38,7 @@ class SlowNodeIT {
     FakeUserService users;
 
     @Inject Votes votes;
-    @Inject Boxes boxes;
+    @Inject BallotBoxes boxes;
     @Inject ElectorateReads electorate;
     @Inject BallotReads ballots;
     @Inject TypedBallots typed;
@@ -54,7 +54,7 @@ class SlowNodeIT {
                         .orElseThrow();
         SubmittedBallot cast = Ballots.cast(box, voterId, 1, null, Instant.now());
         WalletSignature claimed = new WalletSignature(Address.of(safe), 1, "0x", null);
-        TokenBallot ballot = typed.of(cast, claimed.voter(), 1).join();
+        TokenBallot ballot = typed.build(cast, claimed.voter(), 1).join();
         CompletableFuture<Boolean> answer = new CompletableFuture<>();
         AtomicLong calls = new AtomicLong();
         AtomicReference<Duration> deadline = new AtomicReference<>(Duration.ZERO);

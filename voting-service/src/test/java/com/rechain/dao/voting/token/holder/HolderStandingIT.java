@@ -92,12 +92,12 @@ class HolderStandingIT {
                 space.id(),
                 "{\"spaceId\":\"%s\",\"visibility\":\"PUBLIC\"}".formatted(space.id()));
         Proposal proposal = votes.open(proposal());
-        users.goAway();
+        users.startOutage();
         try {
             holder(proposal, ada).body("weight", equalTo("5"));
             holder(proposal, bob).body("balance", nullValue()).body("reason", nullValue());
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
     }
 

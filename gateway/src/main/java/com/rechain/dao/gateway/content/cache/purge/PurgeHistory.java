@@ -38,7 +38,7 @@ public final class PurgeHistory {
     public synchronized void purge(Collection<String> tags) {
         long number = count + 1;
         if (lastPurgeByTag.size() + tags.size() > MAX_TAGS) {
-            outdateAll(number);
+            markAllPurged(number);
         } else {
             tags.forEach(tag -> lastPurgeByTag.put(tag, number));
         }
@@ -48,7 +48,7 @@ public final class PurgeHistory {
     /** Outdates all responses that have been requested so far. */
     public synchronized void purgeAll() {
         long number = count + 1;
-        outdateAll(number);
+        markAllPurged(number);
         count = number;
     }
 
@@ -64,7 +64,7 @@ public final class PurgeHistory {
         return lastFullPurge > number;
     }
 
-    private void outdateAll(long number) {
+    private void markAllPurged(long number) {
         lastFullPurge = number;
         lastPurgeByTag.clear();
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.gateway.content.cache.purge;
 
-import com.rechain.dao.gateway.channel.Subscriber;
+import com.rechain.dao.gateway.channel.ChannelSubscriber;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 
@@ -8,7 +8,7 @@ import java.time.Duration;
  * Applies the purges (cache invalidations) that the services publish through Redis. After a
  * reconnect it purges everything, because it may have missed some.
  */
-public final class PurgeListener implements Subscriber {
+public final class PurgeListener implements ChannelSubscriber {
     /** The channel for purges. A message is a list of tags with commas between them. */
     public static final String CHANNEL = "dao:edge:purge";
 

@@ -54,7 +54,7 @@ public final class BrandedSite {
                 config.color()
                         .map(color ->
                                 addOfflineFile(
-                                        "brand", "css", StyleSheet.of(color).getBytes(UTF_8)));
+                                        "brand", "css", BrandStyleSheet.of(color).getBytes(UTF_8)));
         String name = config.name().orElse(BrandName.DEFAULT).text();
         SiteHead head = new SiteHead(name, icon(192), icon(512), styles);
         ObjectNode data = data(name);

@@ -51,7 +51,7 @@ class BrandShadesTest {
 
     @Test
     void theStyleSheetHasBothThemes() {
-        assertThat(StyleSheet.of(Rgb.of("#ffd400")))
+        assertThat(BrandStyleSheet.of(Rgb.of("#ffd400")))
                 .contains("html:root[data-theme=\"light\"] {", "html:root[data-theme=\"dark\"] {")
                 .contains("--button: #ffd400;", "--on-button: #000000;")
                 .doesNotContain("%");
@@ -61,7 +61,7 @@ class BrandShadesTest {
     void theStyleSheetSetsOnlyWhatTheAppKnows() throws IOException {
         List<String> known = names(Files.readString(TOKENS));
 
-        assertThat(names(StyleSheet.of(Rgb.BLACK))).isNotEmpty().allMatch(known::contains);
+        assertThat(names(BrandStyleSheet.of(Rgb.BLACK))).isNotEmpty().allMatch(known::contains);
     }
 
     private static List<Rgb> values(String theme, String... names) {

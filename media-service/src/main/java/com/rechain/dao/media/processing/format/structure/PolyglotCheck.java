@@ -50,7 +50,7 @@ public final class PolyglotCheck {
     private static boolean hasPdf(ByteBuffer file) {
         byte[] start = ascii("%pdf-");
         for (int at = 0; at < Math.min(FIRST_KILOBYTE, file.limit()); at++) {
-            if (isAt(file, at, start)) {
+            if (isAtIgnoringCase(file, at, start)) {
                 return true;
             }
         }
@@ -61,7 +61,7 @@ public final class PolyglotCheck {
         for (int at = 0; at < file.limit() - 1; at++) {
             if (file.get(at) == '<') {
                 int start = at;
-                if (SCRIPTS.stream().anyMatch(script -> isAt(file, start, script))) {
+                if (SCRIPTS.stream().anyMatch(script -> isAtIgnoringCase(file, start, script))) {
                     return true;
                 }
             }
@@ -70,7 +70,7 @@ public final class PolyglotCheck {
     }
 
     /** Whether the lower-case text {@code lowerCase} is at this position, ignoring case. */
-    private static boolean isAt(ByteBuffer file, int at, byte[] lowerCase) {
+    private static boolean isAtIgnoringCase(ByteBuffer file, int at, byte[] lowerCase) {
         if (at + lowerCase.length > file.limit()) {
             return false;
         }

@@ -65,7 +65,7 @@ public final class DecoderPool implements AutoCloseable {
             if (type.isEmpty() || !type.get().isPicture()) {
                 return PictureRefusal.NOT_SUPPORTED;
             }
-            if (!permits.tryAcquire(settings.patience().toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!permits.tryAcquire(settings.maxWait().toMillis(), TimeUnit.MILLISECONDS)) {
                 return PictureRefusal.BUSY;
             }
             try {
@@ -102,13 +102,13 @@ public final class DecoderPool implements AutoCloseable {
         for (int attempt = 1; attempt <= 2; attempt++) {
             WorkerProcess worker = take();
             try {
-                PictureOutcome outcome = worker.encode(type, received, settings.limit());
+                PictureOutcome outcome = worker.encode(type, received, settings.timeout());
                 giveBack(worker);
                 return outcome;
             } catch (TimeoutException e) {
                 lost.increment();
                 discard(worker);
-                LOG.warnf("Stopped decoding a picture after %s", settings.limit());
+                LOG.warnf("Stopped decoding a picture after %s", settings.timeout());
                 return PictureRefusal.TOO_SLOW;
             } catch (IOException e) {
                 discard(worker);

@@ -41,7 +41,7 @@ final class WorkerCommand {
         command.addAll(OPTIONS);
         command.addAll(List.of("-cp", classPath(), PictureWorker.class.getName()));
         command.add(Integer.toString(settings.megabytes()));
-        if (!settings.hasVips()) {
+        if (!settings.usesVips()) {
             command.add(PictureWorker.WITHOUT_LIBVIPS);
         }
         ProcessBuilder builder =

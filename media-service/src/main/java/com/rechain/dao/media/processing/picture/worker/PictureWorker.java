@@ -3,8 +3,8 @@ package com.rechain.dao.media.processing.picture.worker;
 import com.rechain.dao.media.processing.format.FileType;
 import com.rechain.dao.media.processing.picture.PictureOutcome;
 import com.rechain.dao.media.processing.picture.worker.WorkerProtocol.Request;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import com.rechain.dao.media.processing.picture.worker.imageio.ImageIoEncoder;
 import com.rechain.dao.media.processing.picture.worker.system.ProcessLimits;
 import com.rechain.dao.media.processing.picture.worker.vips.VipsEncoder;
@@ -44,7 +44,8 @@ public final class PictureWorker {
     public static void main(String[] arguments) throws IOException {
         ProcessLimits limits = new ProcessLimits();
         limits.lowerPriority();
-        Encoder encoder = encoder(arguments.length > 1 && arguments[1].equals(WITHOUT_LIBVIPS));
+        VariantEncoder encoder =
+                encoder(arguments.length > 1 && arguments[1].equals(WITHOUT_LIBVIPS));
         limits.apply(Long.parseLong(arguments[0]) << 20);
 
         DataOutputStream out =
@@ -70,7 +71,7 @@ public final class PictureWorker {
     }
 
     private static void answer(
-            Encoder encoder,
+            VariantEncoder encoder,
             BlockingQueue<Request> requests,
             DataOutputStream out,
             ProcessLimits limits) {
@@ -89,27 +90,29 @@ public final class PictureWorker {
         }
     }
 
-    private static PictureOutcome outcome(Encoder encoder, Request request) {
+    private static PictureOutcome outcome(VariantEncoder encoder, Request request) {
         try {
             return encoder.encode(request.type(), request.received());
-        } catch (RefusedException e) {
+        } catch (PictureRefusedException e) {
             return e.refusal();
         }
     }
 
     /** Creates the best available encoder, and tests it with the sample picture. */
-    private static Encoder encoder(boolean isWithoutVips) throws IOException {
+    private static VariantEncoder encoder(boolean isWithoutVips) throws IOException {
         byte[] sample = Base64.getDecoder().decode(SAMPLE);
         if (!isWithoutVips) {
             try {
-                Encoder encoder = new VipsEncoder();
+                VariantEncoder encoder = new VipsEncoder();
                 encoder.encode(FileType.WEBP, sample);
                 return encoder;
-            } catch (IllegalArgumentException | NoSuchElementException | RefusedException e) {
+            } catch (IllegalArgumentException
+                    | NoSuchElementException
+                    | PictureRefusedException e) {
                 // libvips is not installed, too old, or built without one of the formats.
             }
         }
-        Encoder encoder = new ImageIoEncoder();
+        VariantEncoder encoder = new ImageIoEncoder();
         encoder.encode(FileType.WEBP, sample);
         return encoder;
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.notification.mail.meeting.compose;
 
-import com.rechain.dao.notification.mail.meeting.ItemWording;
+import com.rechain.dao.notification.mail.meeting.AgendaItemPlainText;
 import com.rechain.dao.notification.mail.phrase.Phrases;
 import com.rechain.dao.notification.mail.render.MailContent.Item;
 import com.rechain.dao.platform.domain.meeting.MeetingItem;
@@ -40,7 +40,7 @@ record MeetingAgendaText(MeetingMailText mail) {
 
     private List<String> lines(MeetingItem item) {
         List<String> lines = new ArrayList<>();
-        ItemWording wording = mail.facts().wordings().get(item.id());
+        AgendaItemPlainText wording = mail.facts().wordings().get(item.id());
         if (wording != null) {
             wording.lines().forEach(line -> lines.add(Phrases.isolated(mail.language(), line)));
             if (wording.isCut()) {

@@ -1,7 +1,7 @@
 package com.rechain.dao.notification.mail.meeting.compose;
 
 import com.rechain.dao.notification.facts.recipient.Contacts;
-import com.rechain.dao.notification.facts.recipient.Electorates;
+import com.rechain.dao.notification.facts.recipient.ElectorateAudience;
 import com.rechain.dao.notification.facts.recipient.MailLink;
 import com.rechain.dao.notification.mail.check.InvitationCheck;
 import com.rechain.dao.notification.mail.meeting.MeetingMail;
@@ -45,7 +45,7 @@ import org.eclipse.microprofile.rest.client.inject.RestClient;
 @ApplicationScoped
 class MeetingMailCheck {
     private final ElectorateApi users;
-    private final Electorates electorates;
+    private final ElectorateAudience electorates;
     private final Contacts contacts;
     private final InvitationCheck invitations;
     private final Preferences preferences;
@@ -53,7 +53,7 @@ class MeetingMailCheck {
 
     MeetingMailCheck(
             @RestClient ElectorateApi users,
-            Electorates electorates,
+            ElectorateAudience electorates,
             Contacts contacts,
             InvitationCheck invitations,
             Preferences preferences,
@@ -70,7 +70,7 @@ class MeetingMailCheck {
      * The readers who should still get these mails, by recipient id. Throws if a service does not
      * respond.
      */
-    Map<UUID, MeetingReader> readers(
+    Map<UUID, MeetingMailRecipient> readers(
             Meeting meeting, MeetingMailKind kind, List<MeetingMail> mails) {
         if (kind.asksToTakePart() && isOver(meeting)) {
             return Map.of();
@@ -92,8 +92,8 @@ class MeetingMailCheck {
         invited.forEach(one ->
                 Optional.ofNullable(one.memberId())
                         .ifPresent(id -> accounts.put(one.invitationId(), id)));
-        Map<UUID, MeetingReader> readers = invitees(invited, kind);
-        Map<UUID, MeetingReader> members = members(meeting, kind, accounts.values());
+        Map<UUID, MeetingMailRecipient> readers = invitees(invited, kind);
+        Map<UUID, MeetingMailRecipient> members = members(meeting, kind, accounts.values());
         accounts.forEach((recipient, account) ->
                 Optional.ofNullable(members.get(account))
                         .ifPresent(reader -> readers.put(recipient, reader)));
@@ -108,19 +108,19 @@ class MeetingMailCheck {
                         && !clock.instant().isBefore(details.endsAt()));
     }
 
-    private Map<UUID, MeetingReader> members(
+    private Map<UUID, MeetingMailRecipient> members(
             Meeting meeting, MeetingMailKind kind, Collection<UUID> accountIds) {
         Collection<UUID> wanted =
                 kind == MeetingMailKind.REMINDER ? toRemind(meeting, accountIds) : accountIds;
-        Map<UUID, Contact> people = contacts.of(wanted);
+        Map<UUID, Contact> people = contacts.findByAccount(wanted);
         List<RegisterEntry> members =
                 BulkCalls.of(
                         wanted, some -> users.registered(meeting.spaceId(), new IdsRequest(some)));
-        Map<UUID, MeetingReader> readers = new HashMap<>();
+        Map<UUID, MeetingMailRecipient> readers = new HashMap<>();
         for (RegisterEntry member : members) {
             Contact contact = people.get(member.id());
             if (contact != null && contact.address() != null) {
-                readers.put(member.id(), new MeetingReader(contact, null));
+                readers.put(member.id(), new MeetingMailRecipient(contact, null));
             }
         }
         return readers;
@@ -131,7 +131,7 @@ class MeetingMailCheck {
         ChosenPreferences chosen = preferences.of(List.copyOf(accountIds));
         Set<UUID> remaining = new HashSet<>(accountIds);
         remaining.removeIf(id ->
-                chosen.of(id, NotificationKind.VOTE_ENDS_SOON, meeting.spaceId()).mail()
+                chosen.timingsFor(id, NotificationKind.VOTE_ENDS_SOON, meeting.spaceId()).mail()
                         == Timing.NEVER);
         List<UUID> missing = new ArrayList<>();
         for (MeetingVote vote : meeting.votes()) {
@@ -143,17 +143,17 @@ class MeetingMailCheck {
         return missing;
     }
 
-    private Map<UUID, MeetingReader> invitees(
+    private Map<UUID, MeetingMailRecipient> invitees(
             Collection<InviteeContact> invited, MeetingMailKind kind) {
         Map<UUID, MailLink> links =
                 contacts.links(
                         invited.stream().flatMap(one -> Stream.ofNullable(one.linkId())).toList());
-        Map<UUID, MeetingReader> readers = new HashMap<>();
+        Map<UUID, MeetingMailRecipient> readers = new HashMap<>();
         for (InviteeContact one : invited) {
             if (one.memberId() == null && links.get(one.linkId()) instanceof MailLink.Open link) {
                 readers.put(
                         one.invitationId(),
-                        new MeetingReader(Objects.requireNonNull(one.reader()), link));
+                        new MeetingMailRecipient(Objects.requireNonNull(one.reader()), link));
             }
         }
         if (kind.followsPreferences(/* isInvitee= */ true)) {

@@ -75,7 +75,7 @@ class MeetingMailComposer implements BatchComposer {
     }
 
     private record Batch(
-            MeetingFacts facts, Map<UUID, MeetingReader> readers, Map<UUID, String> paths) {}
+            MeetingFacts facts, Map<UUID, MeetingMailRecipient> readers, Map<UUID, String> paths) {}
 
     @Override
     public String mailKind() {
@@ -83,14 +83,14 @@ class MeetingMailComposer implements BatchComposer {
     }
 
     @Override
-    public Function<ClaimedMail, ComposeOutcome> writerOf(List<ClaimedMail> claimed) {
-        Function<Topic, Batch> batches = BatchLookup.byId(topic -> read(topic, claimed));
+    public Function<ClaimedMail, ComposeOutcome> composerFor(List<ClaimedMail> claimed) {
+        Function<Topic, Batch> batches = BatchLookup.oncePerKey(topic -> read(topic, claimed));
         return one -> {
             MeetingMail mail = MeetingMail.of(one.values());
             Batch batch = batches.apply(Topic.of(mail));
-            MeetingReader reader = batch.readers().get(mail.recipientId());
+            MeetingMailRecipient reader = batch.readers().get(mail.recipientId());
             return reader == null
-                    ? new ComposeOutcome.Useless(
+                    ? new ComposeOutcome.NotToBeSent(
                             "It is no longer true, or its reader cannot or need not be told")
                     : new ComposeOutcome.Ready(write(mail, reader, batch));
         };
@@ -103,7 +103,7 @@ class MeetingMailComposer implements BatchComposer {
                         .filter(mail -> Topic.of(mail).equals(topic))
                         .toList();
         Meeting meeting = facts.meeting(topic.meetingId());
-        Map<UUID, MeetingReader> readers = check.readers(meeting, topic.kind(), mails);
+        Map<UUID, MeetingMailRecipient> readers = check.readers(meeting, topic.kind(), mails);
         List<UUID> members =
                 readers.values().stream()
                         .filter(reader -> reader.invitation() == null)
@@ -121,7 +121,7 @@ class MeetingMailComposer implements BatchComposer {
                         : Map.of());
     }
 
-    private RenderedMail write(MeetingMail mail, MeetingReader reader, Batch batch) {
+    private RenderedMail write(MeetingMail mail, MeetingMailRecipient reader, Batch batch) {
         Language language = Language.of(reader.contact().locale());
         MailContent content =
                 new MeetingMailText(phrases, times, buttons, batch.facts(), reader)
@@ -134,7 +134,8 @@ class MeetingMailComposer implements BatchComposer {
                 .withCalendar(batch.facts().calendar());
     }
 
-    private @Nullable String personalPath(MeetingMail mail, MeetingReader reader, Batch batch) {
+    private @Nullable String personalPath(
+            MeetingMail mail, MeetingMailRecipient reader, Batch batch) {
         MailLink.Open invitation = reader.invitation();
         if (invitation == null) {
             return batch.paths().get(reader.contact().id());
@@ -145,7 +146,7 @@ class MeetingMailComposer implements BatchComposer {
     }
 
     private @Nullable String unsubscribeUrl(
-            MeetingMailKind kind, MeetingReader reader, Language language) {
+            MeetingMailKind kind, MeetingMailRecipient reader, Language language) {
         MailInvitee invitee = reader.invitee();
         if (!kind.followsPreferences(invitee != null)) {
             return null;

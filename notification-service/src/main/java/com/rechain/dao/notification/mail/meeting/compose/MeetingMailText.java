@@ -36,7 +36,7 @@ public record MeetingMailText(
         LocalTimes times,
         MailButtons buttons,
         MeetingFacts facts,
-        MeetingReader reader) {
+        MeetingMailRecipient reader) {
     /**
      * The mail greets its reader by name, because two members can share a mail address.
      *
@@ -72,7 +72,7 @@ public record MeetingMailText(
             items.addAll(new MeetingResultsText(this).sections());
         }
         return new MailContent(reader.contact().displayName(), facts.space(), title, items, null)
-                .to(reader.contact());
+                .addressedTo(reader.contact());
     }
 
     private String buttonKey(MeetingMailKind kind) {
@@ -198,7 +198,7 @@ public record MeetingMailText(
 
     String nameOf(@Nullable UUID id) {
         return Optional.ofNullable(id)
-                .map(facts.holders()::get)
+                .map(facts.proxyContacts()::get)
                 .map(Contact::label)
                 .orElseGet(() -> text("someone"));
     }

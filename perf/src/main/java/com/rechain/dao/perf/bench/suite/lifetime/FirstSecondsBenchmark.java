@@ -5,12 +5,12 @@ import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.peer.Wrk;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.net.URI;
@@ -37,26 +37,29 @@ public final class FirstSecondsBenchmark implements Benchmark {
     private static final Duration CALM_LOAD_TIME = Duration.ofSeconds(10);
     private static final String WARM_UP = "4s";
 
-    private record Figures(Target ready, Target rate, Target p99) {
-        static Figures of(ServiceName service) {
+    private record ServiceTargets(FigureTarget ready, FigureTarget rate, FigureTarget p99) {
+        static ServiceTargets of(ServiceName service) {
             String name = service.text();
-            return new Figures(
-                    Target.of(name + " ready after", "s"),
-                    Target.of(name + ", rate of the first 5 s", "% of the steady").atLeast(80),
-                    Target.of(name + ", p99 of the first 10 s", "times the steady").atMost(3));
+            return new ServiceTargets(
+                    FigureTarget.of(name + " ready after", "s"),
+                    FigureTarget.of(name + ", rate of the first 5 s", "% of the steady")
+                            .atLeast(80),
+                    FigureTarget.of(name + ", p99 of the first 10 s", "times the steady")
+                            .atMost(3));
         }
 
-        Stream<Target> all() {
+        Stream<FigureTarget> all() {
             return Stream.of(ready, rate, p99);
         }
     }
 
     /** The performance of a warm instance, for comparison. */
-    private record Steady(double rate, double p99) {}
+    private record WarmPerformance(double rate, double p99) {}
 
-    private record Start(String name, UnaryOperator<FleetSettings> change) {}
+    private record StartVariant(String name, UnaryOperator<FleetSettings> change) {}
 
-    private record Fresh(double readySeconds, double ratePercent, double p99Times) {}
+    private record NewInstancePerformance(
+            double readySeconds, double ratePercent, double p99Times) {}
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -66,28 +69,29 @@ public final class FirstSecondsBenchmark implements Benchmark {
                 "an instance without AOT cache and warm-up",
                 "Rates by wrk with 16 connections for 5 s; p99 in an open loop at a fifth of the"
                         + " steady rate for 10 s. Each uses a new instance.",
-                SERVICES.stream().flatMap(service -> Figures.of(service).all()).toList());
+                SERVICES.stream().flatMap(service -> ServiceTargets.of(service).all()).toList());
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         space.openProposals(PROPOSALS);
         String path = space.proposalsPath() + "&limit=20";
         trial.warmUp(2_000, FULL_LOAD_TIME, _ -> PlannedRequest.get(path));
         trial.runRounds(_ -> {
             for (ServiceName service : SERVICES) {
-                Figures figures = Figures.of(service);
-                Steady steady = steady(trial, platform.service(service), path);
-                Start warmed =
-                        new Start(
+                ServiceTargets figures = ServiceTargets.of(service);
+                WarmPerformance steady = steady(trial, platform.service(service), path);
+                StartVariant warmed =
+                        new StartVariant(
                                 "AOT cache and warm-up",
                                 usual -> usual.withVariable(service, "DAO_WARM_UP_TIME", WARM_UP));
-                Start bare = new Start("neither", usual -> usual.withAot(AotMode.OFF));
-                Fresh with = measureFresh(trial, service, warmed, path, steady);
-                Fresh without = measureFresh(trial, service, bare, path, steady);
+                StartVariant bare =
+                        new StartVariant("neither", usual -> usual.withAot(AotMode.OFF));
+                NewInstancePerformance with = measureFresh(trial, service, warmed, path, steady);
+                NewInstancePerformance without = measureFresh(trial, service, bare, path, steady);
                 trial.figures().add(figures.ready(), with.readySeconds(), without.readySeconds());
                 trial.figures().add(figures.rate(), with.ratePercent(), without.ratePercent());
                 trial.figures().add(figures.p99(), with.p99Times(), without.p99Times());
@@ -95,14 +99,19 @@ public final class FirstSecondsBenchmark implements Benchmark {
         });
     }
 
-    private static Steady steady(Trial trial, URI target, String path) throws Exception {
+    private static WarmPerformance steady(BenchmarkRun trial, URI target, String path)
+            throws Exception {
         double rate = rate(target, path);
-        double p99 = calm(trial, "steady", target, path, rate).millis(99);
-        return new Steady(rate, p99);
+        double p99 = calm(trial, "steady", target, path, rate).percentileMillis(99);
+        return new WarmPerformance(rate, p99);
     }
 
-    private static Fresh measureFresh(
-            Trial trial, ServiceName service, Start start, String path, Steady steady)
+    private static NewInstancePerformance measureFresh(
+            BenchmarkRun trial,
+            ServiceName service,
+            StartVariant start,
+            String path,
+            WarmPerformance steady)
             throws Exception {
         TemporaryPlatform platform = trial.platform();
         long began = System.nanoTime();
@@ -118,7 +127,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
         double p99;
         try {
             URI target = URI.create(calm.url());
-            p99 = calm(trial, start.name(), target, path, steady.rate()).millis(99);
+            p99 = calm(trial, start.name(), target, path, steady.rate()).percentileMillis(99);
         } finally {
             calm.server().stop();
         }
@@ -132,7 +141,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
                 steady.rate(),
                 p99,
                 steady.p99());
-        return new Fresh(ready, 100 * rate / steady.rate(), p99 / steady.p99());
+        return new NewInstancePerformance(ready, 100 * rate / steady.rate(), p99 / steady.p99());
     }
 
     private static double rate(URI target, String path) throws Exception {
@@ -141,7 +150,7 @@ public final class FirstSecondsBenchmark implements Benchmark {
     }
 
     private static MeasuredLoad calm(
-            Trial trial, String what, URI target, String path, double rate) {
+            BenchmarkRun trial, String what, URI target, String path, double rate) {
         return trial.load(
                 what,
                 target,

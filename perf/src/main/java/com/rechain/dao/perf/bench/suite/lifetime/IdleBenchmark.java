@@ -2,9 +2,9 @@ package com.rechain.dao.perf.bench.suite.lifetime;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
@@ -12,7 +12,8 @@ import java.util.Locale;
 
 /** Measures the CPU time of the whole platform without requests. */
 public final class IdleBenchmark implements Benchmark {
-    private static final Target BUSY = Target.of("all processes", "% of a core").atMost(10);
+    private static final FigureTarget BUSY =
+            FigureTarget.of("all processes", "% of a core").atMost(10);
 
     private static final Duration WARM_UP = Duration.ofSeconds(10);
     private static final Duration REST = Duration.ofSeconds(40);
@@ -30,7 +31,7 @@ public final class IdleBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
         MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(500, WARM_UP, requests.mostlyWrites());

@@ -4,8 +4,8 @@ import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.peer.Container;
 import com.rechain.dao.perf.peer.ExternalProgram;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -27,7 +27,7 @@ public final class StartupBenchmark implements Benchmark {
 
     @Override
     public BenchmarkDeclaration declaration() {
-        List<Target> targets =
+        List<FigureTarget> targets =
                 Stream.of(ServiceName.values()).map(StartupBenchmark::target).toList();
         return new BenchmarkDeclaration(
                 "startup",
@@ -38,7 +38,7 @@ public final class StartupBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         ExternalProgram.DOCKER.require();
         for (ServiceName service : ServiceName.values()) {
             String image = image(service);
@@ -55,8 +55,8 @@ public final class StartupBenchmark implements Benchmark {
         });
     }
 
-    private static Target target(ServiceName service) {
-        return Target.of(service.text(), "ms").ratioAtMost(0.5);
+    private static FigureTarget target(ServiceName service) {
+        return FigureTarget.of(service.text(), "ms").ratioAtMost(0.5);
     }
 
     private static double measureStartMillis(ServiceInstance instance, String options)

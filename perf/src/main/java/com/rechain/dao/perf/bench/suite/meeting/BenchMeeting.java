@@ -24,7 +24,7 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
     private static final Duration RETRY = Duration.ofMillis(500);
 
     /** The milliseconds that each step of a vote took, and its counted ballots. */
-    record Motion(long opened, long decided, long read, long ballots) {
+    record MotionTimes(long opened, long decided, long read, long ballots) {
         @Override
         public String toString() {
             return "opened %d ms, outcome %d ms, figures %d ms, %d ballots"
@@ -59,17 +59,17 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
                 owner.post(path + "/notice", Map.of()).orFail().json().required("items"));
     }
 
-    Motion vote(int index, Phones phones) throws InterruptedException {
+    MotionTimes vote(int index, MeetingPhones phones) throws InterruptedException {
         String itemId = items.get(index).path("id").asText();
         chair.put(path + "/floor/item", Map.of("subjectId", itemId)).orFail();
         Thread.sleep(DEBATE);
 
-        Phones.Step opened = phones.expect(itemId, "ACTIVE", _ -> {});
+        MeetingPhones.ExpectedEvent opened = phones.expect(itemId, "ACTIVE", _ -> {});
         Instant tapped = Instant.now();
         String proposal = open(items.get(index));
         long toOpen = tapped.until(opened.awaitEvent()).toMillis();
 
-        Phones.Step decided =
+        MeetingPhones.ExpectedEvent decided =
                 phones.expect(
                         itemId,
                         "CLOSED",
@@ -83,7 +83,7 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
         long ballots = result(chair, proposal).json().at("/result/cast/ballots").asLong();
         long toFigures = end.until(Instant.now()).toMillis();
         decided.awaitReactions();
-        return new Motion(toOpen, toOutcome, toFigures, ballots);
+        return new MotionTimes(toOpen, toOutcome, toFigures, ballots);
     }
 
     private String open(JsonNode item) {
@@ -94,7 +94,7 @@ record BenchMeeting(ApiClient chair, String path, JsonNode items) {
     }
 
     /** Casts the ballots, a tenth during the closing countdown. Returns the vote's end time. */
-    private Instant castAndClose(String proposal, Phones phones) {
+    private Instant castAndClose(String proposal, MeetingPhones phones) {
         int late = phones.size() / 10;
         phones.put(late, phones.size(), proposal + "/ballot", BALLOT);
         Reply closed = chair.post(proposal + "/close", Map.of()).orFail();

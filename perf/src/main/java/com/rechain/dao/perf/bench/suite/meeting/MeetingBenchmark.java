@@ -3,10 +3,10 @@ package com.rechain.dao.perf.bench.suite.meeting;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.util.List;
@@ -15,17 +15,18 @@ import java.util.UUID;
 
 /** Measures how long an opened vote, and later its result, take to reach 500 phones. */
 public final class MeetingBenchmark implements Benchmark {
-    private static final Target OPENED =
-            Target.of("from Open to the last phone", "ms").atMost(1_000);
-    private static final Target DECIDED =
-            Target.of("from the end to the outcome on the last phone", "ms").atMost(2_000);
-    private static final Target READ =
-            Target.of("from the end to the figures on the projector", "ms").atMost(2_000);
-    private static final Target FIRST_OPENED =
-            Target.of("the first vote after a start: from Open to the last phone", "ms");
-    private static final Target FIRST_READ =
-            Target.of("the first vote after a start: from the end to the figures", "ms");
-    private static final Target MISSED = Target.of("ballots that were not counted", "").atMost(0);
+    private static final FigureTarget OPENED =
+            FigureTarget.of("from Open to the last phone", "ms").atMost(1_000);
+    private static final FigureTarget DECIDED =
+            FigureTarget.of("from the end to the outcome on the last phone", "ms").atMost(2_000);
+    private static final FigureTarget READ =
+            FigureTarget.of("from the end to the figures on the projector", "ms").atMost(2_000);
+    private static final FigureTarget FIRST_OPENED =
+            FigureTarget.of("the first vote after a start: from Open to the last phone", "ms");
+    private static final FigureTarget FIRST_READ =
+            FigureTarget.of("the first vote after a start: from the end to the figures", "ms");
+    private static final FigureTarget MISSED =
+            FigureTarget.of("ballots that were not counted", "").atMost(0);
 
     private static final int PHONES = 500;
 
@@ -45,7 +46,7 @@ public final class MeetingBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
         SignedInSpace space = SeededSessions.seedSpace(platform.databases(), PHONES);
@@ -56,13 +57,13 @@ public final class MeetingBenchmark implements Benchmark {
                 .orFail();
         BenchMeeting meeting =
                 BenchMeeting.createAndGiveNotice(owner, spaceId, 1 + trial.roundCount());
-        try (Phones phones = new Phones(platform.gateway(), meeting.path(), tokens)) {
-            BenchMeeting.Motion first = meeting.vote(0, phones);
+        try (MeetingPhones phones = new MeetingPhones(platform.gateway(), meeting.path(), tokens)) {
+            BenchMeeting.MotionTimes first = meeting.vote(0, phones);
             System.out.println("  first vote: " + first);
             trial.figures().add(FIRST_OPENED, first.opened());
             trial.figures().add(FIRST_READ, first.read());
             trial.runRounds(number -> {
-                BenchMeeting.Motion motion = meeting.vote(number, phones);
+                BenchMeeting.MotionTimes motion = meeting.vote(number, phones);
                 System.out.println("    " + motion);
                 trial.figures().add(OPENED, motion.opened());
                 trial.figures().add(DECIDED, motion.decided());

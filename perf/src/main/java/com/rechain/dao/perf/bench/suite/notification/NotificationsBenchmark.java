@@ -4,12 +4,12 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.List;
@@ -21,13 +21,15 @@ import java.util.function.LongFunction;
  * other requests.
  */
 public final class NotificationsBenchmark implements Benchmark {
-    private static final Target IN_APP = Target.of("all told in the app after", "s").atMost(30);
-    private static final Target MAILS = Target.of("mails", "/s").atLeast(500);
-    private static final Target DUPLICATES = Target.of("people who were told twice", "").atMost(0);
-    private static final Target PROPOSALS =
-            Target.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(5);
-    private static final Target FEEDS =
-            Target.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(5);
+    private static final FigureTarget IN_APP =
+            FigureTarget.of("all told in the app after", "s").atMost(30);
+    private static final FigureTarget MAILS = FigureTarget.of("mails", "/s").atLeast(500);
+    private static final FigureTarget DUPLICATES =
+            FigureTarget.of("people who were told twice", "").atMost(0);
+    private static final FigureTarget PROPOSALS =
+            FigureTarget.of("p99 of lists of proposals meanwhile", "ms").ratioAtMost(5);
+    private static final FigureTarget FEEDS =
+            FigureTarget.of("p99 of lists of notifications meanwhile", "ms").ratioAtMost(5);
 
     private static final int READERS = 20;
     private static final int OTHER_PROPOSALS = 20;
@@ -56,14 +58,14 @@ public final class NotificationsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         try (MailSink mails = MailSink.start()) {
             TemporaryPlatform platform = trial.start(settings -> settings.withMail(mails.port()));
-            Space space = trial.createSpace();
+            LoadTestSpace space = trial.createSpace();
             LongFunction<PlannedRequest> lists = lists(space.id(), space.registerMembers(READERS));
             space.openProposals(OTHER_PROPOSALS);
             SeededRecipients crowd = new SeededRecipients(platform.databases());
-            crowd.join(space.id());
+            crowd.insertAsMembersOf(space.id());
             trial.warmUp(RATE, LOAD_TIME, lists);
             trial.runRounds(_ -> {
                 MeasuredLoad quiet = trial.load("lists alone", RATE, LOAD_TIME, lists);
@@ -75,9 +77,13 @@ public final class NotificationsBenchmark implements Benchmark {
                                 PROPOSALS,
                                 busy,
                                 quiet,
-                                load -> load.result().kind(LIST).millis(99));
+                                load -> load.result().kind(LIST).percentileMillis(99));
                 trial.figures()
-                        .compare(FEEDS, busy, quiet, load -> load.result().kind(FEED).millis(99));
+                        .compare(
+                                FEEDS,
+                                busy,
+                                quiet,
+                                load -> load.result().kind(FEED).percentileMillis(99));
                 awaitAndRecordDelivery(trial.figures(), crowd, vote, mails);
             });
         }
@@ -91,8 +97,8 @@ public final class NotificationsBenchmark implements Benchmark {
                         MAX_DURATION,
                         () ->
                                 mails.recipients(SeededRecipients.PREFIX) == SeededRecipients.SIZE
-                                        && crowd.waitingMails() == 0);
-        SeededRecipients.Told told = crowd.told(vote);
+                                        && crowd.unsentMailCount() == 0);
+        SeededRecipients.NotificationCounts told = crowd.notificationCounts(vote);
         if (!complete || told.people() < SeededRecipients.SIZE) {
             figures.markMissing(
                     "after %d minutes, %d people were told in the app and %d by mail"

@@ -46,33 +46,36 @@ record SeededRecipients(PlatformDatabases stores) {
             FROM proposal JOIN notification ON notification.subject_id = proposal.id
             WHERE proposal.id = ? AND notification.kind = 'VOTE_OPENED'\
             """;
-    private static final String WAITING = "SELECT COUNT(*) FROM mail WHERE due_at IS NOT NULL";
+    private static final String COUNT_UNSENT_MAILS =
+            "SELECT COUNT(*) FROM mail WHERE due_at IS NOT NULL";
 
     /**
      * The in-app notifications of one vote.
      *
      * @param seconds time from the start of the vote to the last notification
      */
-    record Told(long notifications, long people, double seconds) {}
+    record NotificationCounts(long notifications, long people, double seconds) {}
 
     /** Inserts the accounts and makes them members of the space. */
-    void join(UUID spaceId) {
+    void insertAsMembersOf(UUID spaceId) {
         Sql users = stores.sql(Schema.USERS);
         users.execute(ACCOUNTS);
         users.update(MEMBERSHIPS, spaceId);
         users.update(WEIGHTS, spaceId);
     }
 
-    Told told(UUID proposalId) {
+    NotificationCounts notificationCounts(UUID proposalId) {
         return stores.sql(Schema.NOTIFICATIONS)
                 .list(
                         NOTIFICATION_COUNTS,
-                        row -> new Told(row.getLong(1), row.getLong(2), row.getDouble(3)),
+                        row ->
+                                new NotificationCounts(
+                                        row.getLong(1), row.getLong(2), row.getDouble(3)),
                         proposalId)
                 .getFirst();
     }
 
-    long waitingMails() {
-        return stores.sql(Schema.NOTIFICATIONS).number(WAITING);
+    long unsentMailCount() {
+        return stores.sql(Schema.NOTIFICATIONS).queryLong(COUNT_UNSENT_MAILS);
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.bench.suite.read;
 
 import com.rechain.dao.devstack.client.ApiClient;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class CancellationDelays implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
     private final ApiClient reader;
-    private final Space space;
+    private final LoadTestSpace space;
     private final List<UUID> live;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Future<?>> started = new ArrayList<>();
@@ -34,14 +34,14 @@ final class CancellationDelays implements AutoCloseable {
      * @param live proposals that can still be canceled, the most popular first; canceled ones are
      *     removed
      */
-    CancellationDelays(TemporaryPlatform platform, Space space, List<UUID> live) {
+    CancellationDelays(TemporaryPlatform platform, LoadTestSpace space, List<UUID> live) {
         this.reader = platform.anonymous();
         this.space = space;
         this.live = live;
     }
 
     /** Starts to cancel the most popular remaining proposal. */
-    void begin() {
+    void cancelNext() {
         if (live.isEmpty()) {
             throw new IllegalStateException("no proposal is left to cancel");
         }
@@ -60,7 +60,7 @@ final class CancellationDelays implements AutoCloseable {
         return started.size();
     }
 
-    long reads() {
+    long pollCount() {
         return reads.get();
     }
 

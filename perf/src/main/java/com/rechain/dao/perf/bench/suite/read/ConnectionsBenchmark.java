@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.Memory;
 import com.rechain.dao.perf.peer.Nginx;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -20,11 +20,12 @@ import java.time.Duration;
 
 /** Measures the gateway with 10,000 open connections, half of which send requests. */
 public final class ConnectionsBenchmark implements Benchmark {
-    private static final Target LOST = Target.of("connections lost", "").atMost(0);
-    private static final Target RESIDENT = Target.of("gateway's memory", "MiB").atMost(512);
-    private static final Target MEMORY_PER_CONNECTION =
-            Target.of("memory for a connection", "KiB").ratioAtMost(3);
-    private static final Target P99 = Target.of("p99 at 1,000/s", "ms");
+    private static final FigureTarget LOST = FigureTarget.of("connections lost", "").atMost(0);
+    private static final FigureTarget RESIDENT =
+            FigureTarget.of("gateway's memory", "MiB").atMost(512);
+    private static final FigureTarget MEMORY_PER_CONNECTION =
+            FigureTarget.of("memory for a connection", "KiB").ratioAtMost(3);
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 1,000/s", "ms");
 
     private static final int ACTIVE = 5_000;
     private static final int IDLE = 5_000;
@@ -56,10 +57,10 @@ public final class ConnectionsBenchmark implements Benchmark {
     private record Measured(int lost, long bytes, double kibPerConnection, MeasuredLoad loaded) {}
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.createSpace();
-        space.openProposals(WarmList.PROPOSALS);
+        LoadTestSpace space = trial.createSpace();
+        space.openProposals(WarmedUpListRequest.PROPOSALS);
         PlannedRequest list = PlannedRequest.get(space.proposalsPath());
         trial.warmUp(RATE, LOAD_TIME, _ -> list);
         try (Nginx nginx =
@@ -82,18 +83,19 @@ public final class ConnectionsBenchmark implements Benchmark {
         }
     }
 
-    private static void recordFigures(Trial trial, Measured ourResult, Measured theirResult) {
+    private static void recordFigures(
+            BenchmarkRun trial, Measured ourResult, Measured theirResult) {
         trial.figures().add(LOST, ourResult.lost() + (double) ourResult.loaded().result().failed());
         trial.figures().add(RESIDENT, ourResult.bytes() / (double) (1 << 20));
         trial.figures()
                 .add(MEMORY_PER_CONNECTION, ourResult, theirResult, Measured::kibPerConnection);
         if (trial.figures().checkValid(P99, ourResult.loaded())) {
-            trial.figures().add(P99, ourResult.loaded().millis(99));
+            trial.figures().add(P99, ourResult.loaded().percentileMillis(99));
             trial.figures().addCost(P99, ourResult.loaded());
         }
     }
 
-    private static Measured measureSide(Trial trial, Side side, PlannedRequest list)
+    private static Measured measureSide(BenchmarkRun trial, Side side, PlannedRequest list)
             throws IOException {
         try (OpenLoop active = new OpenLoop(side.target());
                 OpenLoop idle = new OpenLoop(side.target())) {

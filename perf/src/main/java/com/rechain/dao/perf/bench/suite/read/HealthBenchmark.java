@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.peer.Nginx;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -18,8 +18,9 @@ import java.time.Duration;
  * serves a file.
  */
 public final class HealthBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 2,000/s", "ms").atMost(0.3);
-    private static final Target P99 = Target.of("p99 at 2,000/s", "ms").atMost(3).ratioAtMost(3);
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 2,000/s", "ms").atMost(0.3);
+    private static final FigureTarget P99 =
+            FigureTarget.of("p99 at 2,000/s", "ms").atMost(3).ratioAtMost(3);
 
     private static final double RATE = 2_000;
     private static final Duration LOAD_TIME = Duration.ofSeconds(6);
@@ -36,7 +37,7 @@ public final class HealthBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
         byte[] page = platform.anonymous().get("/health").orFail().body().getBytes(UTF_8);
         Path folder = platform.folder("nginx");

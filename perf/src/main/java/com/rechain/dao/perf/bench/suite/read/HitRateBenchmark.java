@@ -2,12 +2,12 @@ package com.rechain.dao.perf.bench.suite.read;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.PrometheusMetrics;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.time.Duration;
@@ -19,9 +19,11 @@ import java.util.function.LongFunction;
 /** Measures the share of reads that caches answer while some proposals change. */
 public final class HitRateBenchmark implements Benchmark {
     // Figure.RISING contains this name; change both together.
-    private static final Target HITS = Target.of("reads that met a cache", "%");
-    private static final Target LOADS = Target.of("loads of a proposal for a change", "").atMost(1);
-    private static final Target STALE = Target.of("p99 of a change to be seen", "ms").atMost(1_000);
+    private static final FigureTarget HITS = FigureTarget.of("reads that met a cache", "%");
+    private static final FigureTarget LOADS =
+            FigureTarget.of("loads of a proposal for a change", "").atMost(1);
+    private static final FigureTarget STALE =
+            FigureTarget.of("p99 of a change to be seen", "ms").atMost(1_000);
 
     private static final int KEPT_PROPOSALS = 200;
     private static final int RATE = 1_000;
@@ -47,10 +49,10 @@ public final class HitRateBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_CACHE_TTL", "PT1H");
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         int changes = (int) (RATE * LOAD_TIME.toSeconds() / REQUESTS_PER_CHANGE);
         int proposals = KEPT_PROPOSALS + changes * trial.roundCount();
         List<UUID> live = new ArrayList<>(space.openProposals(proposals));
@@ -70,7 +72,7 @@ public final class HitRateBenchmark implements Benchmark {
     }
 
     private static void round(
-            Trial trial, CancellationDelays changes, LongFunction<PlannedRequest> reads)
+            BenchmarkRun trial, CancellationDelays changes, LongFunction<PlannedRequest> reads)
             throws Exception {
         PrometheusMetrics before = trial.platform().metrics(ServiceName.PROPOSAL_SERVICE);
         try (changes) {
@@ -81,7 +83,7 @@ public final class HitRateBenchmark implements Benchmark {
                             LOAD_TIME,
                             n -> {
                                 if (n % REQUESTS_PER_CHANGE == 0) {
-                                    changes.begin();
+                                    changes.cancelNext();
                                 }
                                 return reads.apply(n);
                             });
@@ -95,8 +97,11 @@ public final class HitRateBenchmark implements Benchmark {
     }
 
     private static void recordFigures(
-            Trial trial, MeasuredLoad loaded, CancellationDelays changes, PrometheusMetrics grown) {
-        double reads = loaded.result().sent() + (double) changes.reads();
+            BenchmarkRun trial,
+            MeasuredLoad loaded,
+            CancellationDelays changes,
+            PrometheusMetrics grown) {
+        double reads = loaded.result().sent() + (double) changes.pollCount();
         double pages = loads(grown, "proposals");
         double lists = loads(grown, "proposal-lists");
         if (trial.figures().checkValid(HITS, loaded)) {

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MaxRateSearch;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.peer.MissingToolException;
 import com.rechain.dao.perf.peer.Nginx;
 import com.rechain.dao.services.ServiceName;
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * bytes as a file.
  */
 public final class ListBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 1,000/s", "ms");
-    private static final Target P99 = Target.of("p99 at 1,000/s", "ms");
-    private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.35);
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 1,000/s", "ms");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 1,000/s", "ms");
+    private static final FigureTarget HELD = FigureTarget.of("rate held", "/s").ratioAtLeast(0.35);
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -38,16 +38,17 @@ public final class ListBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_CACHE_ENABLED", "false");
-        WarmList list = WarmList.prepare(trial);
+        WarmedUpListRequest list = WarmedUpListRequest.prepare(trial);
         trial.figures().note("the list has " + list.body().getBytes(UTF_8).length + " bytes");
         try (Nginx nginx = peer(trial, list)) {
             MaxRateSearch gateway = list.search(2_000);
             MaxRateSearch peer = nginx == null ? null : list.search(nginx, 2_000);
             trial.runRounds(_ -> {
                 MeasuredLoad steady =
-                        trial.load("list", 1_000, WarmList.LOAD_TIME, _ -> list.request());
+                        trial.load(
+                                "list", 1_000, WarmedUpListRequest.LOAD_TIME, _ -> list.request());
                 trial.figures().addLatency(P50, P99, steady, null);
                 trial.figures().add(HELD, gateway, peer, MaxRateSearch::findHighestRate);
                 gateway.addCost(HELD);
@@ -55,12 +56,12 @@ public final class ListBenchmark implements Benchmark {
         }
     }
 
-    private static @Nullable Nginx peer(Trial trial, WarmList list)
+    private static @Nullable Nginx peer(BenchmarkRun trial, WarmedUpListRequest list)
             throws IOException, InterruptedException {
         try {
             return list.startNginx();
         } catch (MissingToolException e) {
-            trial.figures().markMissing(HELD, "no ratio: " + e.sentence());
+            trial.figures().markMissing(HELD, "no ratio: " + e.reason());
             return null;
         }
     }

@@ -2,9 +2,9 @@ package com.rechain.dao.perf.bench.suite.read;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MaxRateSearch;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.measure.PrometheusMetrics;
 import com.rechain.dao.perf.peer.Nginx;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -15,8 +15,9 @@ import com.rechain.dao.services.ServiceName;
  * as a file.
  */
 public final class MicrocacheBenchmark implements Benchmark {
-    private static final Target HELD = Target.of("rate held", "/s").atLeast(15_000);
-    private static final Target HITS = Target.of("answered by the gateway itself", "%").atLeast(99);
+    private static final FigureTarget HELD = FigureTarget.of("rate held", "/s").atLeast(15_000);
+    private static final FigureTarget HITS =
+            FigureTarget.of("answered by the gateway itself", "%").atLeast(99);
 
     private static final String REQUESTS = "dao_gateway_cache_requests_total";
 
@@ -33,9 +34,9 @@ public final class MicrocacheBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        WarmList list = WarmList.prepare(trial);
+        WarmedUpListRequest list = WarmedUpListRequest.prepare(trial);
         if (!platform.metrics(ServiceName.GATEWAY).has(REQUESTS)) {
             trial.figures().markMissing("this gateway has no micro-cache");
             return;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.cli.Programs;
 import com.rechain.dao.perf.measure.CompilerTime;
 import com.rechain.dao.perf.measure.CpuTime;
@@ -28,8 +28,10 @@ import java.util.List;
  * forward to the same server.
  */
 public final class ProxyBenchmark implements Benchmark {
-    private static final Target RATE = Target.of("forwarded on one core", "/s").ratioAtLeast(0.5);
-    private static final Target COST = Target.of("CPU for a request", "µs").ratioAtMost(2);
+    private static final FigureTarget RATE =
+            FigureTarget.of("forwarded on one core", "/s").ratioAtLeast(0.5);
+    private static final FigureTarget COST =
+            FigureTarget.of("CPU for a request", "µs").ratioAtMost(2);
 
     private static final int PROXY_CORE = 0;
     private static final int OTHER_CORE = 1;
@@ -56,7 +58,7 @@ public final class ProxyBenchmark implements Benchmark {
     private record Throughput(double perSecond, double cpuMicros) {}
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         Path folder = Files.createTempDirectory("dao-bench-origin");
         // nginx workers may run as another user.
         folder.toFile().setExecutable(true, false);
@@ -72,7 +74,8 @@ public final class ProxyBenchmark implements Benchmark {
         }
     }
 
-    private static void measure(Trial trial, TemporaryPlatform platform, Nginx origin, Nginx nginx)
+    private static void measure(
+            BenchmarkRun trial, TemporaryPlatform platform, Nginx origin, Nginx nginx)
             throws Exception {
         Side ours =
                 new Side(
@@ -95,7 +98,7 @@ public final class ProxyBenchmark implements Benchmark {
         });
     }
 
-    private static Throughput measureSide(Trial trial, Side side) throws Exception {
+    private static Throughput measureSide(BenchmarkRun trial, Side side) throws Exception {
         Duration before = CpuTime.ofProcess(side.pid());
         Wrk.Count count = Wrk.run(path(side), CONNECTIONS, LOAD_TIME, OTHER_CORE);
         Duration used = CpuTime.ofProcess(side.pid()).minus(before);

@@ -2,18 +2,18 @@ package com.rechain.dao.perf.bench.suite.resource;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 
 /** Measures how many database connections the services open when the platform is overloaded. */
 public final class DbConnectionsBenchmark implements Benchmark {
-    private static final Target MAX_CONNECTIONS =
-            Target.of("most connections, both servers", "").atMost(24);
+    private static final FigureTarget MAX_CONNECTIONS =
+            FigureTarget.of("most connections, both servers", "").atMost(24);
 
     private static final double NORMAL_RATE = 1_000;
     private static final double OVERLOAD_RATE = 8_000;
@@ -35,7 +35,7 @@ public final class DbConnectionsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
         MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(NORMAL_RATE, LOAD_TIME, requests.mix());

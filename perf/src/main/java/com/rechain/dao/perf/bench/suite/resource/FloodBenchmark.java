@@ -4,12 +4,12 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.services.ServiceName;
 import java.time.Duration;
 import java.util.List;
@@ -19,8 +19,9 @@ import java.util.function.LongFunction;
 
 /** Measures the latency of other members while one account floods the platform. */
 public final class FloodBenchmark implements Benchmark {
-    private static final Target P99 = Target.of("p99 of the others", "ms").ratioAtMost(2);
-    private static final Target ADMITTED = Target.of("admitted of the flood", "%");
+    private static final FigureTarget P99 =
+            FigureTarget.of("p99 of the others", "ms").ratioAtMost(2);
+    private static final FigureTarget ADMITTED = FigureTarget.of("admitted of the flood", "%");
 
     private static final int MEMBERS = 100;
     private static final int PROPOSALS = 20;
@@ -44,9 +45,9 @@ public final class FloodBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         trial.startWith(ServiceName.GATEWAY, "DAO_GATEWAY_RATE_LIMITS_FACTOR", "1");
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         List<SignedIn> all = space.registerMembers(MEMBERS + trial.roundCount() + 1);
         List<SignedIn> members = all.subList(0, MEMBERS);
         List<UUID> proposals = space.openProposals(PROPOSALS);
@@ -72,7 +73,7 @@ public final class FloodBenchmark implements Benchmark {
                             Thread.ofPlatform()::start);
             MeasuredLoad during = trial.load("members meanwhile", RATE, LOAD_TIME, usual);
             LoadResult flood = flooding.join().result();
-            trial.figures().compare(P99, during, quiet, load -> load.millis(99));
+            trial.figures().compare(P99, during, quiet, load -> load.percentileMillis(99));
             trial.figures().add(ADMITTED, 100.0 * flood.succeeded() / flood.sent());
             trial.figures().note("answers to the flood: " + flood.statuses());
         });
@@ -80,7 +81,7 @@ public final class FloodBenchmark implements Benchmark {
 
     /** Of five requests, one is a ballot, one reads comments, and three list proposals. */
     private static LongFunction<PlannedRequest> usual(
-            Space space, List<SignedIn> members, List<UUID> proposals) {
+            LoadTestSpace space, List<SignedIn> members, List<UUID> proposals) {
         BallotRequests votes = new BallotRequests(members, proposals);
         return n -> {
             String token = members.get((int) (n / 5 % MEMBERS)).accessToken();

@@ -2,9 +2,9 @@ package com.rechain.dao.perf.bench.suite.resource;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.measure.Memory;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Measures the memory of the whole platform under load. */
 public final class MemoryBenchmark implements Benchmark {
-    private static final Target SUM = Target.of("all processes", "GiB").atMost(3.5);
+    private static final FigureTarget SUM = FigureTarget.of("all processes", "GiB").atMost(3.5);
 
     private static final Duration LOAD_TIME = Duration.ofSeconds(15);
     private static final double GIBIBYTE = 1 << 30;
@@ -32,7 +32,7 @@ public final class MemoryBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
         MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(1_000, LOAD_TIME, requests.mix());
@@ -42,7 +42,7 @@ public final class MemoryBenchmark implements Benchmark {
         });
     }
 
-    private static double sum(Trial trial, TemporaryPlatform platform, int round)
+    private static double sum(BenchmarkRun trial, TemporaryPlatform platform, int round)
             throws IOException {
         long sum = 0;
         List<String> parts = new ArrayList<>();

@@ -2,10 +2,10 @@ package com.rechain.dao.perf.bench.suite.resource;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
 import java.time.Duration;
 import java.util.Locale;
@@ -15,10 +15,10 @@ import java.util.Locale;
  * a busy hour.
  */
 public final class MixedBenchmark implements Benchmark {
-    private static final Target BUSY = Target.of("machine busy at 1,000/s", "%");
-    private static final Target ANSWERED = Target.of("answered at 5,000/s", "/s");
-    private static final Target FAILED = Target.of("failed at 5,000/s", "requests");
-    private static final Target P99 = Target.of("p99 at 5,000/s", "ms");
+    private static final FigureTarget BUSY = FigureTarget.of("machine busy at 1,000/s", "%");
+    private static final FigureTarget ANSWERED = FigureTarget.of("answered at 5,000/s", "/s");
+    private static final FigureTarget FAILED = FigureTarget.of("failed at 5,000/s", "requests");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 5,000/s", "ms");
 
     private static final int NORMAL_RATE = 1_000;
     private static final int HIGH_RATE = 5_000;
@@ -41,7 +41,7 @@ public final class MixedBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         trial.start();
         MixedRequests requests = MixedRequests.of(trial.createSpace());
         trial.warmUp(NORMAL_RATE / 2.0, LOAD_TIME, requests.mostlyWrites());
@@ -49,7 +49,7 @@ public final class MixedBenchmark implements Benchmark {
         trial.runRounds(_ -> {
             MeasuredLoad usual = trial.load("mix", NORMAL_RATE, LOAD_TIME, requests.mix());
             if (trial.figures().checkValid(BUSY, usual)) {
-                trial.figures().add(BUSY, 100 * usual.busy());
+                trial.figures().add(BUSY, 100 * usual.busyShare());
                 trial.figures().addCost(BUSY, usual);
                 trial.figures().note("CPU µs/request at 1,000/s: " + usual.breakdown());
             }
@@ -57,11 +57,11 @@ public final class MixedBenchmark implements Benchmark {
         });
     }
 
-    private static void highLoad(Trial trial, MixedRequests requests) {
+    private static void highLoad(BenchmarkRun trial, MixedRequests requests) {
         MeasuredLoad loaded =
                 trial.load("mix", HIGH_RATE, LOAD_TIME, requests.mix(HIGH_RATE / SIGN_INS));
         LoadResult result = loaded.result();
-        if (!result.counts()) {
+        if (!result.wasSentAsPlanned()) {
             trial.figures()
                     .markMissing(
                             ANSWERED,
@@ -69,7 +69,7 @@ public final class MixedBenchmark implements Benchmark {
         }
         trial.figures().add(ANSWERED, result.goodput());
         trial.figures().add(FAILED, (double) result.failed());
-        trial.figures().add(P99, result.millis(99));
+        trial.figures().add(P99, result.percentileMillis(99));
         trial.figures().addCost(ANSWERED, loaded);
         trial.figures().note("CPU µs/request at 5,000/s: " + loaded.breakdown());
         if (result.failed() > 0) {

@@ -6,15 +6,15 @@ import com.rechain.dao.devstack.fleet.ServiceInstance;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.load.ClosedLoop;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.measure.MachineTicks;
 import com.rechain.dao.perf.peer.CpuShares;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -43,16 +43,19 @@ public final class ScalingBenchmark implements Benchmark {
     private static final Duration WARM_UP = Duration.ofSeconds(30);
     private static final Duration LOAD_TIME = Duration.ofSeconds(10);
 
-    private record Kind(String name, ServiceName service) {
-        Target target(int instances) {
-            Target rate =
-                    Target.of("%s, %d of %s".formatted(name, instances, service.text()), "/s");
+    private record ScaledRequests(String name, ServiceName service) {
+        FigureTarget target(int instances) {
+            FigureTarget rate =
+                    FigureTarget.of(
+                            "%s, %d of %s".formatted(name, instances, service.text()), "/s");
             return instances == 4 ? rate.ratioAtLeast(3) : rate;
         }
     }
 
-    private static final Kind READS = new Kind("reads", ServiceName.PROPOSAL_SERVICE);
-    private static final Kind BALLOTS = new Kind("ballots", ServiceName.VOTING_SERVICE);
+    private static final ScaledRequests READS =
+            new ScaledRequests("reads", ServiceName.PROPOSAL_SERVICE);
+    private static final ScaledRequests BALLOTS =
+            new ScaledRequests("ballots", ServiceName.VOTING_SERVICE);
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -67,10 +70,10 @@ public final class ScalingBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         CpuShares.require().close();
         trial.start(ScalingBenchmark::withAllInstances);
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         List<SignedIn> members = space.registerMembers(100);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(20));
         List<PlannedRequest> lists =
@@ -92,7 +95,8 @@ public final class ScalingBenchmark implements Benchmark {
         return settings;
     }
 
-    private static void measure(Trial trial, Kind kind, LongFunction<PlannedRequest> plan)
+    private static void measure(
+            BenchmarkRun trial, ScaledRequests kind, LongFunction<PlannedRequest> plan)
             throws Exception {
         TemporaryPlatform platform = trial.platform();
         double _ = rate(trial, "warm-up", INSTANCES.getFirst(), WARM_UP, plan);
@@ -117,8 +121,8 @@ public final class ScalingBenchmark implements Benchmark {
     }
 
     private static List<Double> measureRates(
-            Trial trial,
-            Kind kind,
+            BenchmarkRun trial,
+            ScaledRequests kind,
             List<ServiceInstance> running,
             LongFunction<PlannedRequest> plan)
             throws Exception {
@@ -133,7 +137,7 @@ public final class ScalingBenchmark implements Benchmark {
 
     /** Runs a closed-loop load and returns the successful requests per second. */
     private static double rate(
-            Trial trial,
+            BenchmarkRun trial,
             String what,
             int instances,
             Duration time,
@@ -153,7 +157,7 @@ public final class ScalingBenchmark implements Benchmark {
                 100 * MachineTicks.now().shareSince(machine),
                 CpuTime.of(platform.processes())
                         .since(before)
-                        .breakdown(result.took().toNanos() / 100.0));
+                        .breakdown(result.totalDuration().toNanos() / 100.0));
         return result.goodput();
     }
 

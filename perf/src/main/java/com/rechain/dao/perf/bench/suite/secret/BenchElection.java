@@ -3,11 +3,11 @@ package com.rechain.dao.perf.bench.suite.secret;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Parallel;
-import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
+import com.rechain.dao.perf.bench.trial.SeededSessions.SignedInSpace;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.PlatformDatabases;
-import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.Election;
@@ -43,9 +43,9 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
         ApiClient anonymous = stores.anonymous().withAttempts(5);
         ApiClient owner = anonymous.as(tokens.getFirst());
         Instant endsAt = Instant.now().plus(length);
-        UUID id = Space.publish(owner, draft(space.id(), endsAt));
+        UUID id = LoadTestSpace.publish(owner, draft(space.id(), endsAt));
         String path = "/api/v1/proposals/" + id + "/ballot/credential";
-        Space.awaitReadable(owner, path, Duration.ofMinutes(5));
+        LoadTestSpace.awaitReadable(owner, path, Duration.ofMinutes(5));
         Election election = Election.parse(owner.get(path).text("election"));
         System.out.println("  encrypting the ballots");
         IntFunction<Voter> voter =
@@ -118,7 +118,7 @@ record BenchElection(PlatformDatabases stores, UUID id, Instant endsAt, List<Vot
     }
 
     private void awaitResult() {
-        Space.awaitReadable(stores.anonymous(), path("/result"), Duration.ofMinutes(5));
+        LoadTestSpace.awaitReadable(stores.anonymous(), path("/result"), Duration.ofMinutes(5));
     }
 
     /** Downloads the archive and extracts {@code election.bel}, which belenios-tool reads. */

@@ -3,11 +3,11 @@ package com.rechain.dao.perf.bench.suite.secret;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.LoadResult;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.time.Duration;
@@ -17,11 +17,12 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the secret ballots that are lost when many arrive just before the vote closes. */
 public final class LastMinuteBenchmark implements Benchmark {
-    private static final Target LIMITED = Target.of("secret ballots that got 429", "").atMost(0);
-    private static final Target MISSED =
-            Target.of("secret ballots that were not counted", "").atMost(0);
-    private static final Target WAITED = Target.of("p99 of their answers", "ms");
-    private static final Target OPEN = Target.of("p99 of open votes meanwhile", "ms");
+    private static final FigureTarget LIMITED =
+            FigureTarget.of("secret ballots that got 429", "").atMost(0);
+    private static final FigureTarget MISSED =
+            FigureTarget.of("secret ballots that were not counted", "").atMost(0);
+    private static final FigureTarget WAITED = FigureTarget.of("p99 of their answers", "ms");
+    private static final FigureTarget OPEN = FigureTarget.of("p99 of open votes meanwhile", "ms");
 
     private static final int EARLY = 500;
     private static final int LATE = 300;
@@ -43,12 +44,13 @@ public final class LastMinuteBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform =
                 trial.startWith(
                         ServiceName.PROPOSAL_SERVICE, "DAO_PROPOSAL_MIN_VOTING_PERIOD", "PT1S");
         BenchElection election = BenchElection.open(platform.databases(), EARLY + LATE, LENGTH);
-        Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
+        LoadTestSpace space =
+                LoadTestSpace.create(platform.anonymous().withAttempts(10), "bench", "Bench");
         BallotRequests open =
                 new BallotRequests(space.registerMembers(20), space.openProposals(10));
         election.cast(election.voters().subList(LATE, LATE + EARLY), new LongAdder());
@@ -60,8 +62,8 @@ public final class LastMinuteBenchmark implements Benchmark {
         LoadResult rush =
                 trial.load("secret votes", (double) LATE / RUSH.toSeconds(), RUSH, election::ballot)
                         .result();
-        trial.figures().add(OPEN, beside.join().millis(99));
-        trial.figures().add(WAITED, rush.millis(99));
+        trial.figures().add(OPEN, beside.join().percentileMillis(99));
+        trial.figures().add(WAITED, rush.percentileMillis(99));
         trial.figures().add(LIMITED, rush.statuses().getOrDefault(429, 0L));
         trial.figures().add(MISSED, EARLY + LATE - election.awaitBallotCount());
     }

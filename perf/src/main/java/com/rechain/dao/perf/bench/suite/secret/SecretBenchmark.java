@@ -3,12 +3,12 @@ package com.rechain.dao.perf.bench.suite.secret;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.bench.trial.VerifierRun;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,15 +22,18 @@ import java.util.function.LongFunction;
 
 /** Measures one secret vote of 10,000 voters, from its first ballot to its verification. */
 public final class SecretBenchmark implements Benchmark {
-    private static final Target VOTES = Target.of("secret votes", "/s");
-    private static final Target ALONE = Target.of("p99 of open votes", "ms");
-    private static final Target FLOODED =
-            Target.of("p99 of open votes in a flood of false proofs", "ms");
-    private static final Target BESIDE =
-            Target.of("p99 of open votes in a flood of secret votes", "ms");
-    private static final Target YIELDING = Target.of("secret votes beside open votes", "/s");
-    private static final Target CLOSING = Target.of("from the close to the result", "s");
-    private static final Target VERIFIED = Target.of("ballots verified", "/s").ratioAtLeast(2);
+    private static final FigureTarget VOTES = FigureTarget.of("secret votes", "/s");
+    private static final FigureTarget ALONE = FigureTarget.of("p99 of open votes", "ms");
+    private static final FigureTarget FLOODED =
+            FigureTarget.of("p99 of open votes in a flood of false proofs", "ms");
+    private static final FigureTarget BESIDE =
+            FigureTarget.of("p99 of open votes in a flood of secret votes", "ms");
+    private static final FigureTarget YIELDING =
+            FigureTarget.of("secret votes beside open votes", "/s");
+    private static final FigureTarget CLOSING =
+            FigureTarget.of("from the close to the result", "s");
+    private static final FigureTarget VERIFIED =
+            FigureTarget.of("ballots verified", "/s").ratioAtLeast(2);
     private static final Path TOOL =
             Path.of(System.getProperty("user.home"), ".cache/rechain-dao/belenios/belenios-tool");
     private static final int OPEN_RATE = 50;
@@ -54,11 +57,12 @@ public final class SecretBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.startUntrained();
         BenchElection election =
                 BenchElection.open(platform.databases(), BenchElection.VOTERS, Duration.ofHours(2));
-        Space space = Space.create(platform.anonymous().withAttempts(10), "bench", "Bench");
+        LoadTestSpace space =
+                LoadTestSpace.create(platform.anonymous().withAttempts(10), "bench", "Bench");
         BallotRequests open =
                 new BallotRequests(space.registerMembers(20), space.openProposals(10));
         List<PlannedRequest> forged = election.forged(FLOOD_RATE * 2);
@@ -95,14 +99,16 @@ public final class SecretBenchmark implements Benchmark {
         verify(trial, election.downloadElectionFile(platform.folder("election")));
     }
 
-    private static void measureOpenVotes(Trial trial, Target target, BallotRequests open) {
+    private static void measureOpenVotes(
+            BenchmarkRun trial, FigureTarget target, BallotRequests open) {
         MeasuredLoad load = trial.load("open votes", OPEN_RATE, LOAD_TIME, open::next);
         if (trial.figures().checkValid(target, load)) {
-            trial.figures().add(target, load.millis(99));
+            trial.figures().add(target, load.percentileMillis(99));
         }
     }
 
-    private static void verify(Trial trial, Path file) throws IOException, InterruptedException {
+    private static void verify(BenchmarkRun trial, Path file)
+            throws IOException, InterruptedException {
         double ours =
                 BenchElection.VOTERS
                         / new VerifierRun(file, "10,000 ballots").timeOurJar(trial.root());

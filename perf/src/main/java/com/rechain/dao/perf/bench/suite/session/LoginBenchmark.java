@@ -3,15 +3,15 @@ package com.rechain.dao.perf.bench.suite.session;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
 import com.rechain.dao.perf.bench.trial.MixedRequests;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.load.ResponseStatistics;
-import com.rechain.dao.perf.peer.RawHashes;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.peer.PasswordHashBaseline;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +24,14 @@ import org.HdrHistogram.Histogram;
  * down other requests.
  */
 public final class LoginBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 10/s", "ms").ratioAtMost(1.3);
-    private static final Target P99 = Target.of("p99 at 10/s", "ms").atMost(90);
-    private static final Target THROUGHPUT =
-            Target.of("sign-ins during a flood", "/s").ratioAtLeast(0.85);
-    private static final Target REFUSAL_P99 =
-            Target.of("p99 of 429 during a flood", "ms").atMost(20);
-    private static final Target LISTS_P99 =
-            Target.of("p99 of lists during a flood", "ms").ratioAtMost(2);
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 10/s", "ms").ratioAtMost(1.3);
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 10/s", "ms").atMost(90);
+    private static final FigureTarget THROUGHPUT =
+            FigureTarget.of("sign-ins during a flood", "/s").ratioAtLeast(0.85);
+    private static final FigureTarget REFUSAL_P99 =
+            FigureTarget.of("p99 of 429 during a flood", "ms").atMost(20);
+    private static final FigureTarget LISTS_P99 =
+            FigureTarget.of("p99 of lists during a flood", "ms").ratioAtMost(2);
 
     private static final int MEMBERS = 100;
     private static final int CALM_RATE = 10;
@@ -60,13 +60,13 @@ public final class LoginBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         trial.start();
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         LongFunction<PlannedRequest> logins = logins(space.registerMembers(MEMBERS));
         space.openProposals(20);
         PlannedRequest list = PlannedRequest.get(space.proposalsPath()).ofKind("list");
-        RawHashes raw = new RawHashes();
+        PasswordHashBaseline raw = new PasswordHashBaseline();
         trial.warmUp(500, CALM, _ -> list);
         trial.warmUp(25, CALM, logins);
         trial.runRounds(_ -> {
@@ -84,17 +84,17 @@ public final class LoginBenchmark implements Benchmark {
     }
 
     private static void measureCalm(
-            Trial trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
+            BenchmarkRun trial, LongFunction<PlannedRequest> logins, Histogram hashes) {
         MeasuredLoad loaded = trial.load("logins", CALM_RATE, CALM, logins);
         if (trial.figures().checkValid(P50, loaded) && trial.figures().checkValid(P99, loaded)) {
-            trial.figures().add(P50, loaded.millis(50), millis(hashes, 50));
-            trial.figures().add(P99, loaded.millis(99));
+            trial.figures().add(P50, loaded.percentileMillis(50), millis(hashes, 50));
+            trial.figures().add(P99, loaded.percentileMillis(99));
             trial.figures().addCost(P50, loaded);
         }
     }
 
     private static void measureFlood(
-            Trial trial,
+            BenchmarkRun trial,
             LongFunction<PlannedRequest> logins,
             PlannedRequest list,
             Histogram hashes) {
@@ -111,13 +111,16 @@ public final class LoginBenchmark implements Benchmark {
         checkStatuses(figures, login);
         long done = login.statuses().getOrDefault(200, 0L);
         // Include the time to drain the queue, because the bare hashes have no such queue.
-        double seconds = flooded.result().took().toNanos() / 1e9;
+        double seconds = flooded.result().totalDuration().toNanos() / 1e9;
         figures.add(
                 THROUGHPUT, done / seconds, hashes.getTotalCount() / (double) HASHING.toSeconds());
         figures.add(REFUSAL_P99, millis(login.latency(429), 99));
         figures.note("sign-ins during a flood by status: " + login.statuses());
         if (trial.figures().checkValid(LISTS_P99, quiet)) {
-            figures.add(LISTS_P99, flooded.result().kind("list").millis(99), quiet.millis(99));
+            figures.add(
+                    LISTS_P99,
+                    flooded.result().kind("list").percentileMillis(99),
+                    quiet.percentileMillis(99));
         }
     }
 

@@ -3,12 +3,12 @@ package com.rechain.dao.perf.bench.suite.session;
 import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.load.Response;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,8 +17,8 @@ import java.util.Map;
 
 /** Measures how fast sessions exchange their refresh token for the next one. */
 public final class RefreshBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 100/s", "ms");
-    private static final Target P99 = Target.of("p99 at 100/s", "ms");
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 100/s", "ms");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 100/s", "ms");
 
     private static final int SESSIONS = 400;
     private static final double RATE = 100;
@@ -69,9 +69,9 @@ public final class RefreshBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         Sessions sessions = new Sessions();
         for (SignedIn member : space.registerMembers(SESSIONS)) {
             sessions.keep(setCookie(platform, member));
@@ -85,7 +85,7 @@ public final class RefreshBenchmark implements Benchmark {
 
     private static String setCookie(TemporaryPlatform platform, SignedIn member) {
         return platform.anonymous()
-                .post("/api/v1/auth/login", Space.credentials(member.handle()))
+                .post("/api/v1/auth/login", LoadTestSpace.credentials(member.handle()))
                 .orFail()
                 .header("Set-Cookie");
     }

@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.bench.suite.token;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.devstack.chain.Encoding;
+import com.rechain.dao.devstack.chain.EthereumEncoding;
 import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.chain.contract.DemoToken;
@@ -44,7 +44,7 @@ record BenchToken(DemoToken contract, int holders) {
                         .gather(Gatherers.windowFixed(HOLDERS_PER_BLOCK))
                         .toList()) {
             String data =
-                    Encoding.call(
+                    EthereumEncoding.call(
                             function,
                             batch.stream().map(BenchToken::address).toList(),
                             batch.stream().map(value).toList());

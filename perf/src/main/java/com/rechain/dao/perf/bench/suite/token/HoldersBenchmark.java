@@ -3,11 +3,11 @@ package com.rechain.dao.perf.bench.suite.token;
 import com.rechain.dao.devstack.chain.Anvil;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.measure.CpuTime;
 import com.rechain.dao.perf.measure.LiveHeap;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.platform.TemporaryFolder;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -27,15 +27,16 @@ public final class HoldersBenchmark implements Benchmark {
     private static final int MANY = 100_000;
     private static final int GROWTH = MANY / FEW;
 
-    private static final Target OPENING =
-            Target.of("from the start to the open vote", "s").ratioAtMost(GROWTH);
-    private static final Target CPU =
-            Target.of("CPU of the platform for that", "s").ratioAtMost(GROWTH);
-    private static final Target VOTING_HEAP =
-            Target.of("most live heap of voting-service", "MB").ratioAtMost(2);
-    private static final Target USER_HEAP =
-            Target.of("most live heap of user-service", "MB").ratioAtMost(2);
-    private static final Target FOUNDING = Target.of("finding the holders at founding", "s");
+    private static final FigureTarget OPENING =
+            FigureTarget.of("from the start to the open vote", "s").ratioAtMost(GROWTH);
+    private static final FigureTarget CPU =
+            FigureTarget.of("CPU of the platform for that", "s").ratioAtMost(GROWTH);
+    private static final FigureTarget VOTING_HEAP =
+            FigureTarget.of("most live heap of voting-service", "MB").ratioAtMost(2);
+    private static final FigureTarget USER_HEAP =
+            FigureTarget.of("most live heap of user-service", "MB").ratioAtMost(2);
+    private static final FigureTarget FOUNDING =
+            FigureTarget.of("finding the holders at founding", "s");
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(200);
@@ -45,7 +46,7 @@ public final class HoldersBenchmark implements Benchmark {
             "SELECT COUNT(*) FROM electorate_flow WHERE proposal_id = ?";
     private static final String LISTED = "SELECT voters_listed FROM box WHERE proposal_id = ?";
 
-    private record Community(BenchToken token, Space space, double foundingSeconds) {}
+    private record Community(BenchToken token, LoadTestSpace space, double foundingSeconds) {}
 
     private record Times(double seconds, double cpuSeconds) {}
 
@@ -66,7 +67,7 @@ public final class HoldersBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         try (TemporaryFolder folder = new TemporaryFolder(Files.createTempDirectory("dao-chain"));
                 Anvil anvil = Anvil.start(folder.path())) {
             System.out.println("  minting");
@@ -77,7 +78,8 @@ public final class HoldersBenchmark implements Benchmark {
         }
     }
 
-    private static void compare(Trial trial, Community few, Community many) throws Exception {
+    private static void compare(BenchmarkRun trial, Community few, Community many)
+            throws Exception {
         TemporaryPlatform platform = trial.platform();
         trial.figures().add(FOUNDING, many, few, Community::foundingSeconds);
         Heaps ofFew = measureHeaps(platform, few);
@@ -95,8 +97,8 @@ public final class HoldersBenchmark implements Benchmark {
     private static Community foundCommunity(TemporaryPlatform platform, BenchToken token) {
         System.out.printf("  finding %d holders%n", token.holders());
         long began = System.nanoTime();
-        Space space =
-                Space.createForToken(
+        LoadTestSpace space =
+                LoadTestSpace.createForToken(
                         platform.anonymous(), "holders-" + token.holders(), token.contract());
         return new Community(token, space, (System.nanoTime() - began) / 1e9);
     }
@@ -113,22 +115,23 @@ public final class HoldersBenchmark implements Benchmark {
             TemporaryPlatform platform, Community community, Duration pause, Runnable meanwhile)
             throws Exception {
         BenchToken token = community.token();
-        Space space = community.space();
+        LoadTestSpace space = community.space();
         try (Connection connection = platform.databases().primary(Schema.VOTING)) {
             Sql sql = Sql.on(connection);
             CpuTime before = CpuTime.withoutCompilers(platform.processes());
-            UUID vote = Space.publish(space.owner().api(), space.draft("Who holds the token?"));
+            UUID vote =
+                    LoadTestSpace.publish(space.owner().api(), space.draft("Who holds the token?"));
             await(
-                    () -> sql.number(ELECTORATE.formatted("state <> 'WAITING'"), vote) == 1,
+                    () -> sql.queryLong(ELECTORATE.formatted("state <> 'WAITING'"), vote) == 1,
                     pause,
                     meanwhile);
             CpuTime cpu = CpuTime.withoutCompilers(platform.processes()).since(before);
-            if (sql.number(ELECTORATE.formatted("voters"), vote) != token.holders()
-                    || sql.number(FLOWS, vote) != token.flows()) {
+            if (sql.queryLong(ELECTORATE.formatted("voters"), vote) != token.holders()
+                    || sql.queryLong(FLOWS, vote) != token.flows()) {
                 throw new IllegalStateException("the electorate lacks holders or delegations");
             }
             double seconds =
-                    sql.number(
+                    sql.queryLong(
                                     ELECTORATE.formatted(
                                             "TIMESTAMPDIFF(MICROSECOND, taken_at, ready_at)"),
                                     vote)
@@ -140,7 +143,7 @@ public final class HoldersBenchmark implements Benchmark {
                     seconds,
                     cpu.breakdown(1e6));
             // Wait for the background work after the opening, so it cannot slow the next vote.
-            await(() -> sql.number(LISTED, vote) == 1, POLL, () -> {});
+            await(() -> sql.queryLong(LISTED, vote) == 1, POLL, () -> {});
             return new Times(seconds, cpu.microsPer(1) / 1e6);
         }
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.perf.load.PlannedRequest;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class SignedBallots {
 
     private final Queue<PlannedRequest> signed = new ArrayDeque<>();
     private final List<Ballot> unsigned = new ArrayList<>();
-    private final Space space;
+    private final LoadTestSpace space;
     private final ApiClient anonymous;
     private final List<Signer> holders;
 
@@ -35,7 +35,7 @@ final class SignedBallots {
 
     private record Ballot(Vote vote, int holder, int revision) {}
 
-    SignedBallots(Space space, ApiClient anonymous, List<Signer> holders) {
+    SignedBallots(LoadTestSpace space, ApiClient anonymous, List<Signer> holders) {
         this.space = space;
         this.anonymous = anonymous;
         this.holders = holders;

@@ -7,13 +7,13 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MaxRateSearch;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.CompilerTime;
 import com.rechain.dao.perf.measure.WarmUp;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryFolder;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Compares the rate of signed ballots with that of ordinary ones, on one platform. */
 public final class SignedVotesBenchmark implements Benchmark {
-    private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.5);
+    private static final FigureTarget HELD = FigureTarget.of("rate held", "/s").ratioAtLeast(0.5);
     private static final int VOTERS = 200;
     private static final int PROPOSALS = 40;
     private static final int RATE = 300;
@@ -45,7 +45,7 @@ public final class SignedVotesBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         try (TemporaryFolder folder = new TemporaryFolder(Files.createTempDirectory("dao-chain"));
                 Anvil anvil = Anvil.start(folder.path())) {
             List<Signer> holders = Stream.generate(Signer::random).limit(VOTERS).toList();
@@ -56,9 +56,11 @@ public final class SignedVotesBenchmark implements Benchmark {
             ApiClient anonymous = trial.start(settings -> settings.withChain(anvil)).anonymous();
             SignedBallots signed =
                     new SignedBallots(
-                            Space.createForToken(anonymous, "holders", token), anonymous, holders);
+                            LoadTestSpace.createForToken(anonymous, "holders", token),
+                            anonymous,
+                            holders);
             signed.prepare((long) VOTERS * PROPOSALS);
-            Space club = trial.createSpace();
+            LoadTestSpace club = trial.createSpace();
             compare(
                     trial,
                     signed,
@@ -67,7 +69,7 @@ public final class SignedVotesBenchmark implements Benchmark {
         }
     }
 
-    private static void compare(Trial trial, SignedBallots signed, BallotRequests ordinary)
+    private static void compare(BenchmarkRun trial, SignedBallots signed, BallotRequests ordinary)
             throws Exception {
         IntConsumer both =
                 rate -> {
@@ -92,7 +94,7 @@ public final class SignedVotesBenchmark implements Benchmark {
     }
 
     private static MaxRateSearch search(
-            Trial trial, String name, LongFunction<PlannedRequest> plan) {
+            BenchmarkRun trial, String name, LongFunction<PlannedRequest> plan) {
         return new MaxRateSearch(trial, name, trial.platform().gateway(), RATE, MAX_MILLIS, plan);
     }
 }

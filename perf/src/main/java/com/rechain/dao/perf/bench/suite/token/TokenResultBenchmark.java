@@ -10,9 +10,9 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryFolder;
 import com.rechain.dao.tally.secret.Credential;
 import com.rechain.dao.tally.secret.Election;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 /** Compares the time to the result of a secret token vote with that of an open vote. */
 public final class TokenResultBenchmark implements Benchmark {
-    private static final Target RESULT =
-            Target.of("from the end to the result", "s").ratioAtMost(2);
+    private static final FigureTarget RESULT =
+            FigureTarget.of("from the end to the result", "s").ratioAtMost(2);
     private static final int VOTERS = 1_000;
 
     /** The supply is just below the limit of 10¹¹ and has no decimals that a vote could drop. */
@@ -50,7 +50,7 @@ public final class TokenResultBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         try (TemporaryFolder folder = new TemporaryFolder(Files.createTempDirectory("dao-chain"));
                 Anvil anvil = Anvil.start(folder.path())) {
             List<Signer> wallets = Stream.generate(Signer::random).limit(VOTERS).toList();
@@ -62,7 +62,7 @@ public final class TokenResultBenchmark implements Benchmark {
                                             Signer::address, _ -> DemoToken.whole(TOKENS_EACH))));
             ApiClient anonymous =
                     trial.start(settings -> settings.withChain(anvil)).anonymous().withAttempts(5);
-            Space space = Space.createForToken(anonymous, "holders", token);
+            LoadTestSpace space = LoadTestSpace.createForToken(anonymous, "holders", token);
             System.out.println("  signing the holders in");
             List<Holder> holders =
                     Parallel.map(
@@ -79,15 +79,16 @@ public final class TokenResultBenchmark implements Benchmark {
         }
     }
 
-    private static double secondsToResult(Space space, List<Holder> holders, boolean isSecret) {
+    private static double secondsToResult(
+            LoadTestSpace space, List<Holder> holders, boolean isSecret) {
         Map<String, Object> draft = space.draft("Who is counted first?");
         Map<String, Object> rules = new HashMap<>(Map.of("ending", Map.of("chair", true)));
         if (isSecret) {
             rules.put("secret", "belenios-3.3.0");
         }
         draft.put("rules", rules);
-        String path = "/api/v1/proposals/" + Space.publish(space.owner().api(), draft);
-        Space.awaitReadable(
+        String path = "/api/v1/proposals/" + LoadTestSpace.publish(space.owner().api(), draft);
+        LoadTestSpace.awaitReadable(
                 holders.getFirst().api(),
                 path + "/holders/" + holders.getFirst().wallet().address(),
                 Duration.ofMinutes(1));
@@ -107,13 +108,13 @@ public final class TokenResultBenchmark implements Benchmark {
                                 .post(path + "/close", Map.of())
                                 .orFail()
                                 .text("endsAt"));
-        Space.awaitReadable(space.owner().api(), path + "/result", Duration.ofMinutes(5));
+        LoadTestSpace.awaitReadable(space.owner().api(), path + "/result", Duration.ofMinutes(5));
         return Duration.between(end, Instant.now()).toNanos() / 1e9;
     }
 
     private static Function<Holder, Map<String, ?>> encrypting(String path, Holder any) {
         String credentials = path + "/ballot/credential";
-        Space.awaitReadable(any.api(), credentials, Duration.ofMinutes(1));
+        LoadTestSpace.awaitReadable(any.api(), credentials, Duration.ofMinutes(1));
         Election election = Election.parse(any.api().get(credentials).text("election"));
         return holder -> {
             Credential credential =

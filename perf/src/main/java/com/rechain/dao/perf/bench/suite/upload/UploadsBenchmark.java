@@ -4,12 +4,12 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.peer.ImageMagick;
 import com.rechain.dao.perf.peer.MissingToolException;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.perf.workload.Photographs;
 import java.io.IOException;
@@ -21,12 +21,13 @@ import org.HdrHistogram.Histogram;
 
 /** Compares photo uploads with ImageMagick, and measures how much they slow down votes. */
 public final class UploadsBenchmark implements Benchmark {
-    private static final Target SHRUNKEN =
-            Target.of("p99 of a picture from the web app", "ms").ratioAtMost(0.6);
-    private static final Target ORIGINAL = Target.of("p99 of an original", "ms").atMost(2_000);
-    private static final Target VOTES =
-            Target.of("p99 of votes during uploads", "ms").ratioAtMost(1.2);
-    private static final Target RATE = Target.of("uploads during votes", "/s");
+    private static final FigureTarget SHRUNKEN =
+            FigureTarget.of("p99 of a picture from the web app", "ms").ratioAtMost(0.6);
+    private static final FigureTarget ORIGINAL =
+            FigureTarget.of("p99 of an original", "ms").atMost(2_000);
+    private static final FigureTarget VOTES =
+            FigureTarget.of("p99 of votes during uploads", "ms").ratioAtMost(1.2);
+    private static final FigureTarget RATE = FigureTarget.of("uploads during votes", "/s");
 
     private static final int MEMBERS = 100;
     private static final int PROPOSALS = 100;
@@ -65,9 +66,9 @@ public final class UploadsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         List<SignedIn> members = space.registerMembers(MEMBERS);
         BallotRequests ballots = new BallotRequests(members, space.openProposals(PROPOSALS));
         PictureUploads shrunken = new PictureUploads(space.id(), members, Photographs::shrunken);
@@ -90,19 +91,19 @@ public final class UploadsBenchmark implements Benchmark {
         });
     }
 
-    private static Optional<ImageMagick> peer(Trial trial, TemporaryPlatform platform)
+    private static Optional<ImageMagick> peer(BenchmarkRun trial, TemporaryPlatform platform)
             throws IOException {
         try {
             return Optional.of(ImageMagick.in(platform.folder("imagemagick")));
         } catch (MissingToolException e) {
-            trial.figures().note("pictures have no peer: " + e.sentence());
+            trial.figures().note("pictures have no peer: " + e.reason());
             return Optional.empty();
         }
     }
 
     private static void upload(
-            Trial trial,
-            Target target,
+            BenchmarkRun trial,
+            FigureTarget target,
             double rate,
             PictureUploads pictures,
             Optional<ImageMagick> peer)
@@ -113,7 +114,7 @@ public final class UploadsBenchmark implements Benchmark {
         if (!trial.figures().checkValid(target, loaded)) {
             return;
         }
-        double p99 = loaded.millis(99);
+        double p99 = loaded.percentileMillis(99);
         if (peer.isEmpty()) {
             trial.figures().add(target, p99);
             return;
@@ -129,14 +130,14 @@ public final class UploadsBenchmark implements Benchmark {
         trial.figures().add(target, p99, theirs);
     }
 
-    private static void vote(Trial trial, BallotRequests ballots, PictureUploads pictures)
+    private static void vote(BenchmarkRun trial, BallotRequests ballots, PictureUploads pictures)
             throws Exception {
         MeasuredLoad quiet = trial.load("votes alone", VOTE_RATE, LOAD_TIME, ballots::next);
         try (Uploaders uploaders = Uploaders.start(UPLOADERS, pictures::send)) {
             MeasuredLoad busy =
                     trial.load("votes during uploads", VOTE_RATE, LOAD_TIME, ballots::next);
             trial.figures().add(RATE, uploaders.stop());
-            trial.figures().compare(VOTES, busy, quiet, load -> load.millis(99));
+            trial.figures().compare(VOTES, busy, quiet, load -> load.percentileMillis(99));
         }
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param proposal the proposal of the page
  * @param cards ids of the proposals in the page's lists
  */
-record BrowserRequests(Person person, Visitors.Group space, UUID proposal, List<UUID> cards) {
+record BrowserRequests(
+        BrowsingMember person, Visitors.VisitedSpace space, UUID proposal, List<UUID> cards) {
     static final String REFRESH = "/api/v1/auth/refresh";
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");

@@ -1,7 +1,7 @@
 package com.rechain.dao.perf.bench.suite.visit;
 
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.measure.CpuTime;
@@ -30,7 +30,7 @@ final class Crowd implements AutoCloseable {
     private static final double GROWTH = 1.25;
     private static final double OVERLOADED_MILLIS = 2_000;
 
-    private final Trial trial;
+    private final BenchmarkRun trial;
     private final TemporaryPlatform platform;
     private final Visitors visitors;
     private VisitScript script;
@@ -39,13 +39,13 @@ final class Crowd implements AutoCloseable {
     private long opened;
 
     /** Seeds {@code platform}, which must be the platform of {@code trial}. */
-    Crowd(Trial trial, TemporaryPlatform platform, VisitScript script)
+    Crowd(BenchmarkRun trial, TemporaryPlatform platform, VisitScript script)
             throws SQLException, InterruptedException {
         this.trial = trial;
         this.platform = platform;
         this.script = script;
         visitors = Visitors.seed(platform.databases());
-        visitors.callVote(platform.anonymous());
+        visitors.openVoteAndAwaitNotice(platform.anonymous());
         generator = generator();
     }
 
@@ -58,7 +58,7 @@ final class Crowd implements AutoCloseable {
     }
 
     /** The first {@code count} people, signed in. */
-    List<Person> people(int count) {
+    List<BrowsingMember> people(int count) {
         return visitors.signedIn(platform.anonymous(), Math.min(count, Visitors.PEOPLE));
     }
 
@@ -71,12 +71,12 @@ final class Crowd implements AutoCloseable {
         int people = Math.min(first, max);
         double capacity;
         do {
-            Round round = visit("warm-up", people, WARM_UP_STEP);
+            VisitRound round = visit("warm-up", people, WARM_UP_STEP);
             // Discount half of the JIT compilers' CPU time, because they yield to requests.
             capacity =
                     people
                             * TARGET_UTILIZATION
-                            / (round.load().busy() * (1 - round.load().compiling() / 2));
+                            / (round.load().busyShare() * (1 - round.load().compilerShare() / 2));
             double next =
                     round.outcomes().highestP95() > OVERLOADED_MILLIS
                             ? people * 0.7
@@ -87,22 +87,23 @@ final class Crowd implements AutoCloseable {
     }
 
     /** Runs the load of {@code count} people. If fewer exist, each opens pages more often. */
-    Round visit(String what, int count, Duration time) {
+    VisitRound visit(String what, int count, Duration time) {
         return visit(what, count, time, _ -> List.of());
     }
 
     /** Runs the load, and sends the requests of {@code beside} along with the n-th page. */
-    Round visit(String what, int count, Duration time, LongFunction<List<PlannedRequest>> beside) {
-        List<Person> people = people(count);
+    VisitRound visit(
+            String what, int count, Duration time, LongFunction<List<PlannedRequest>> beside) {
+        List<BrowsingMember> people = people(count);
         if (people.size() > connected) {
             generator.connect(people.size() - connected);
             connected = people.size();
         }
-        Outcomes outcomes = new Outcomes();
-        Visits visits = new Visits(people, script, generator, outcomes);
+        VisitStatistics outcomes = new VisitStatistics();
+        PageViews visits = new PageViews(people, script, generator, outcomes);
         return round(
                 "%s, %d people".formatted(what, count),
-                Visits.rate(count),
+                PageViews.rate(count),
                 time,
                 outcomes,
                 n -> {
@@ -112,15 +113,15 @@ final class Crowd implements AutoCloseable {
     }
 
     /** Runs a one-minute peak: all people open a new vote from its mail, on new connections. */
-    Round runEvening() {
+    VisitRound runEveningPeak() {
         disconnectAll();
-        List<Person> people = people(Visitors.PEOPLE);
-        UUID vote = visitors.callVote(platform.anonymous());
-        Outcomes outcomes = new Outcomes();
-        Visits visits = new Visits(people, script, generator, outcomes);
+        List<BrowsingMember> people = people(Visitors.PEOPLE);
+        UUID vote = visitors.openVoteAndAwaitNotice(platform.anonymous());
+        VisitStatistics outcomes = new VisitStatistics();
+        PageViews visits = new PageViews(people, script, generator, outcomes);
         visits.repeatRefusals();
         generator.awaitResponsesFor(DRAIN_TIME);
-        Round round =
+        VisitRound round =
                 round(
                         "evening",
                         (double) people.size() / EVENING.toSeconds(),
@@ -153,16 +154,16 @@ final class Crowd implements AutoCloseable {
         return loop;
     }
 
-    private Round round(
+    private VisitRound round(
             String what,
             double rate,
             Duration time,
-            Outcomes outcomes,
+            VisitStatistics outcomes,
             LongFunction<PlannedRequest> plan) {
         CpuTime before = CpuTime.withoutCompilers(platform.processes());
         MeasuredLoad load = trial.load(what, generator, rate, time, plan);
-        Round round =
-                new Round(
+        VisitRound round =
+                new VisitRound(
                         load,
                         outcomes,
                         CpuTime.withoutCompilers(platform.processes()).since(before));

@@ -2,9 +2,9 @@ package com.rechain.dao.perf.bench.suite.visit;
 
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.capacity.VisitCost;
 import java.time.Duration;
 import java.util.Collections;
@@ -18,29 +18,34 @@ public final class CrowdBenchmark implements Benchmark {
     private static final double MAX_MILLIS = 200;
     private static final double STEP = 1.15;
 
-    private static final Target P95 =
-            Target.of("5,000 people: p95 of the slowest step", "ms").atMost(MAX_MILLIS);
-    private static final Target ERRORS = Target.of("5,000 people: errors", "").atMost(0);
-    private static final Target BUSY = Target.of("5,000 people: machine busy", "%").atMost(70);
-    private static final Target CPU = Target.of("5,000 people: CPU for a page", "ms");
-    private static final Target STORED =
-            Target.of("evening: ballots stored", "").atLeast(Visitors.PEOPLE);
-    private static final Target EVENING_P95 =
-            Target.of("evening: p95 of the slowest step", "ms").atMost(1_000);
-    private static final Target REPEATED =
-            Target.of("evening: requests refused and sent again", "");
-    private static final Target BEST = Target.of("pages, at most", "/s");
-    private static final Target SERVED =
-            Target.of("twice that: pages served, of the most", "%").atLeast(80);
-    private static final Target REFUSAL =
-            Target.of("twice that: slowest refusal", "ms").atMost(1_000);
-    private static final Target UNANSWERED =
-            Target.of("twice that: errors that are no refusal", "").atMost(0);
-    private static final Target REFUSED_PAGES = Target.of("twice that: pages refused", "%");
-    private static final Target REFUSED_BALLOTS = Target.of("twice that: ballots refused", "%");
-    private static final Target P95_AFTER =
-            Target.of("10 s afterwards: p95 of the slowest step", "ms").atMost(MAX_MILLIS);
-    private static final Target ERRORS_AFTER = Target.of("10 s afterwards: errors", "").atMost(0);
+    private static final FigureTarget P95 =
+            FigureTarget.of("5,000 people: p95 of the slowest step", "ms").atMost(MAX_MILLIS);
+    private static final FigureTarget ERRORS =
+            FigureTarget.of("5,000 people: errors", "").atMost(0);
+    private static final FigureTarget BUSY =
+            FigureTarget.of("5,000 people: machine busy", "%").atMost(70);
+    private static final FigureTarget CPU = FigureTarget.of("5,000 people: CPU for a page", "ms");
+    private static final FigureTarget STORED =
+            FigureTarget.of("evening: ballots stored", "").atLeast(Visitors.PEOPLE);
+    private static final FigureTarget EVENING_P95 =
+            FigureTarget.of("evening: p95 of the slowest step", "ms").atMost(1_000);
+    private static final FigureTarget REPEATED =
+            FigureTarget.of("evening: requests refused and sent again", "");
+    private static final FigureTarget BEST = FigureTarget.of("pages, at most", "/s");
+    private static final FigureTarget SERVED =
+            FigureTarget.of("twice that: pages served, of the most", "%").atLeast(80);
+    private static final FigureTarget REFUSAL =
+            FigureTarget.of("twice that: slowest refusal", "ms").atMost(1_000);
+    private static final FigureTarget UNANSWERED =
+            FigureTarget.of("twice that: errors that are no refusal", "").atMost(0);
+    private static final FigureTarget REFUSED_PAGES =
+            FigureTarget.of("twice that: pages refused", "%");
+    private static final FigureTarget REFUSED_BALLOTS =
+            FigureTarget.of("twice that: ballots refused", "%");
+    private static final FigureTarget P95_AFTER =
+            FigureTarget.of("10 s afterwards: p95 of the slowest step", "ms").atMost(MAX_MILLIS);
+    private static final FigureTarget ERRORS_AFTER =
+            FigureTarget.of("10 s afterwards: errors", "").atMost(0);
 
     @Override
     public BenchmarkDeclaration declaration() {
@@ -50,7 +55,7 @@ public final class CrowdBenchmark implements Benchmark {
                 "",
                 "Open loop of pages with the requests in perf/visits, after ten minutes of warm-up. Refused requests are repeated only in the evening. CPU is without the compilers.",
                 Stream.concat(
-                                OwnersTargets.ALL.stream(),
+                                HeadlineTargets.ALL.stream(),
                                 Stream.of(
                                         P95,
                                         ERRORS,
@@ -71,16 +76,16 @@ public final class CrowdBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         FigureCollector figures = trial.figures();
         try (Crowd crowd = new Crowd(trial, trial.start(), VisitScript.today(trial.root()))) {
-            OwnersTargets owners = new OwnersTargets(trial, crowd);
+            HeadlineTargets owners = new HeadlineTargets(trial, crowd);
             crowd.warmUp(
                     Crowd.INITIAL_PEOPLE,
                     Visitors.PEOPLE,
                     Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
             PageCosts costs = new PageCosts(crowd.platform());
-            Round last = crowd.visit("arriving", Visitors.PEOPLE, VisitCost.PAUSE);
+            VisitRound last = crowd.visit("arriving", Visitors.PEOPLE, VisitCost.PAUSE);
             if (last.outcomes().errors().isEmpty()) {
                 costs.of(last, Visitors.PEOPLE).write(trial.root().resolve(VisitCost.MEASURED));
                 figures.note("for ./dao perf capacity --cost: " + VisitCost.MEASURED);
@@ -88,8 +93,8 @@ public final class CrowdBenchmark implements Benchmark {
             trial.runRounds(_ -> usual(crowd, figures));
             owners.measureUnderCrowd();
 
-            Outcomes evening = crowd.runEvening().outcomes();
-            figures.add(STORED, evening.served(Outcomes.VOTE));
+            VisitStatistics evening = crowd.runEveningPeak().outcomes();
+            figures.add(STORED, evening.served(VisitStatistics.VOTE));
             figures.add(EVENING_P95, evening.highestP95());
             figures.add(REPEATED, evening.repetitions());
 
@@ -99,7 +104,7 @@ public final class CrowdBenchmark implements Benchmark {
     }
 
     private static void usual(Crowd crowd, FigureCollector figures) {
-        Round round = crowd.visit("as usual", Visitors.PEOPLE, VisitCost.PAUSE);
+        VisitRound round = crowd.visit("as usual", Visitors.PEOPLE, VisitCost.PAUSE);
         figures.add(P95, round.outcomes().highestP95());
         figures.add(ERRORS, round.outcomes().errorCount());
         figures.add(BUSY, round.percentBusy());
@@ -108,29 +113,29 @@ public final class CrowdBenchmark implements Benchmark {
     }
 
     private static void overload(Crowd crowd, FigureCollector figures) {
-        int capacity = borne(crowd);
-        figures.add(BEST, Visits.rate(capacity));
+        int capacity = findCapacity(crowd);
+        figures.add(BEST, PageViews.rate(capacity));
 
-        Outcomes twice = crowd.visit("twice that", 2 * capacity, Crowd.ROUND).outcomes();
+        VisitStatistics twice = crowd.visit("twice that", 2 * capacity, Crowd.ROUND).outcomes();
         figures.add(
                 SERVED,
-                100 * twice.servedPages() / (Visits.rate(capacity) * Crowd.ROUND.toSeconds()));
+                100 * twice.servedPages() / (PageViews.rate(capacity) * Crowd.ROUND.toSeconds()));
         figures.add(REFUSAL, twice.slowestRefusalMillis());
         figures.add(UNANSWERED, twice.otherErrors());
-        figures.add(REFUSED_PAGES, 100 * twice.failedShare(Visits.PAGES));
-        figures.add(REFUSED_BALLOTS, 100 * twice.failedShare(List.of(Outcomes.VOTE)));
+        figures.add(REFUSED_PAGES, 100 * twice.failedShare(PageViews.PAGES));
+        figures.add(REFUSED_BALLOTS, 100 * twice.failedShare(List.of(VisitStatistics.VOTE)));
 
         int usual = Math.min(Visitors.PEOPLE, (int) (0.7 * capacity));
-        Round _ = crowd.visit("recovering", usual, RECOVERY);
-        Outcomes after = crowd.visit("afterwards", usual, RECOVERY).outcomes();
+        VisitRound _ = crowd.visit("recovering", usual, RECOVERY);
+        VisitStatistics after = crowd.visit("afterwards", usual, RECOVERY).outcomes();
         figures.add(P95_AFTER, after.highestP95());
         figures.add(ERRORS_AFTER, after.errorCount());
     }
 
     /** Searches for the most people who are served without errors and with p95 below 1 s. */
-    private static int borne(Crowd crowd) {
+    private static int findCapacity(Crowd crowd) {
         int people = Visitors.PEOPLE;
-        Round _ = crowd.visit("arriving", people, RECOVERY);
+        VisitRound _ = crowd.visit("arriving", people, RECOVERY);
         boolean rises = canServe(crowd, people);
         int next = people;
         do {
@@ -141,7 +146,7 @@ public final class CrowdBenchmark implements Benchmark {
     }
 
     private static boolean canServe(Crowd crowd, int people) {
-        Outcomes outcomes = crowd.visit("searching", people, RECOVERY).outcomes();
+        VisitStatistics outcomes = crowd.visit("searching", people, RECOVERY).outcomes();
         return outcomes.errors().isEmpty() && outcomes.highestP95() < 1_000;
     }
 }

@@ -32,7 +32,7 @@ final class PageCosts {
         before = metrics();
     }
 
-    VisitCost of(Round round, int people) throws IOException, InterruptedException {
+    VisitCost of(VisitRound round, int people) throws IOException, InterruptedException {
         Map<ServiceName, PrometheusMetrics> after = metrics();
         double pages = (double) round.load().result().sent();
         Map<String, Double> cpu = new TreeMap<>();

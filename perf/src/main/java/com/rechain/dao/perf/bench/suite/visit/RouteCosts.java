@@ -39,8 +39,8 @@ final class RouteCosts {
     private static final int PROPOSAL_RATE = 10;
 
     private final Platform platform;
-    private final List<Person> people;
-    private final Person publicSpaceMember;
+    private final List<BrowsingMember> people;
+    private final BrowsingMember publicSpaceMember;
     private final OpenLoop generator;
     private final Map<String, Cost> costs = new LinkedHashMap<>();
     private final CpuTime idlePerSecond;
@@ -54,7 +54,7 @@ final class RouteCosts {
     }
 
     /** Measures the platform's idle CPU use first, to subtract it from each route's cost. */
-    RouteCosts(Platform platform, List<Person> crowd, OpenLoop generator)
+    RouteCosts(Platform platform, List<BrowsingMember> crowd, OpenLoop generator)
             throws InterruptedException {
         this.platform = platform;
         this.generator = generator;
@@ -91,7 +91,7 @@ final class RouteCosts {
                 READ_RATE,
                 () -> requests(publicSpaceMember, LIST).of(Line.parse(LIST), _ -> {}));
         measure("POST /api/v1/spaces", WRITE_RATE, () -> createSpaceRequest(nextPerson()));
-        Person owner = nextPerson();
+        BrowsingMember owner = nextPerson();
         String small =
                 platform.anonymous()
                         .as(owner.token())
@@ -132,12 +132,12 @@ final class RouteCosts {
         return CpuTime.withoutCompilers(platform.processes());
     }
 
-    private Person nextPerson() {
+    private BrowsingMember nextPerson() {
         return people.get(turn++ % people.size());
     }
 
-    static BrowserRequests requests(Person person, String route) {
-        Visitors.Group space = person.space();
+    static BrowserRequests requests(BrowsingMember person, String route) {
+        Visitors.VisitedSpace space = person.space();
         List<UUID> votes = route.endsWith("/result") ? space.closed() : space.open();
         return new BrowserRequests(
                 person,
@@ -151,11 +151,11 @@ final class RouteCosts {
                 .formatted(System.nanoTime());
     }
 
-    private static PlannedRequest createSpaceRequest(Person founder) {
+    private static PlannedRequest createSpaceRequest(BrowsingMember founder) {
         return requests(founder, "").of("POST", "/api/v1/spaces", newSpaceJson());
     }
 
-    private PlannedRequest propose(Person author, UUID spaceId) {
+    private PlannedRequest propose(BrowsingMember author, UUID spaceId) {
         BrowserRequests requests = requests(author, "");
         return requests.of("POST", "/api/v1/proposals", BrowserRequests.draft(spaceId))
                 .andThen(draft ->

@@ -4,8 +4,8 @@ import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.devstack.launch.Await;
 import com.rechain.dao.devstack.launch.Parallel;
 import com.rechain.dao.perf.bench.trial.SeededSessions;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.PlatformDatabases;
-import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.seed.layout.SeedLayout;
 import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.perf.seed.layout.SeededProposal;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param everyone the large space
  */
-record Visitors(List<Person> people, Group everyone) {
+record Visitors(List<BrowsingMember> people, VisitedSpace everyone) {
     static final int PEOPLE = 5_000;
 
     private static final int SPACES = 5;
@@ -44,7 +44,7 @@ record Visitors(List<Person> people, Group everyone) {
      * @param open its running votes, all with one choice
      * @param listed the votes on the first page of its list
      */
-    record Group(
+    record VisitedSpace(
             UUID id,
             String slug,
             boolean isPrivate,
@@ -70,9 +70,9 @@ record Visitors(List<Person> people, Group everyone) {
                         Instant.now().truncatedTo(ChronoUnit.DAYS),
                         PEOPLE / SPACES);
         SeedLayout layout = SeededSessions.seed(stores, size);
-        List<Group> groups =
+        List<VisitedSpace> groups =
                 IntStream.rangeClosed(0, SPACES).mapToObj(space -> group(layout, space)).toList();
-        for (Group group : groups.stream().filter(Group::isPrivate).toList()) {
+        for (VisitedSpace group : groups.stream().filter(VisitedSpace::isPrivate).toList()) {
             String makePrivate = " SET visibility = 'PRIVATE' WHERE %s = ?";
             stores.sql(Schema.USERS)
                     .update("UPDATE space" + makePrivate.formatted("id"), group.id());
@@ -83,28 +83,28 @@ record Visitors(List<Person> people, Group everyone) {
                             "UPDATE space_visibility" + makePrivate.formatted("space_id"),
                             group.id());
         }
-        List<Person> people = new ArrayList<>();
+        List<BrowsingMember> people = new ArrayList<>();
         // Consecutive people belong to different spaces.
         for (int n = 0; n < PEOPLE; n++) {
-            Group group = groups.get(1 + n % SPACES);
+            VisitedSpace group = groups.get(1 + n % SPACES);
             UUID id = group.members().get(n / SPACES);
-            people.add(new Person(id, group, SeededSessions.cookie(id)));
+            people.add(new BrowsingMember(id, group, SeededSessions.cookie(id)));
         }
         return new Visitors(people, groups.getFirst());
     }
 
     /** Returns the first {@code count} people, signing in any that have no access token yet. */
-    List<Person> signedIn(ApiClient anonymous, int count) {
-        List<Person> crowd = people.subList(0, count);
+    List<BrowsingMember> signedIn(ApiClient anonymous, int count) {
+        List<BrowsingMember> crowd = people.subList(0, count);
         ApiClient retrying = anonymous.withAttempts(5);
         Parallel.map(crowd, person -> person.token().isEmpty() ? person.signIn(retrying) : person);
         return crowd;
     }
 
     /** Opens a vote in the large space and waits until the last person is notified. */
-    UUID callVote(ApiClient anonymous) {
+    UUID openVoteAndAwaitNotice(ApiClient anonymous) {
         ApiClient owner = anonymous.as(signedIn(anonymous, 1).getFirst().token()).withAttempts(5);
-        UUID id = Space.publish(owner, BrowserRequests.draft(everyone.id()));
+        UUID id = LoadTestSpace.publish(owner, BrowserRequests.draft(everyone.id()));
         ApiClient last = anonymous.as(people.getLast().signIn(anonymous.withAttempts(5)).token());
         if (!Await.until(
                 Duration.ofMinutes(2),
@@ -114,7 +114,7 @@ record Visitors(List<Person> people, Group everyone) {
         return id;
     }
 
-    private static Group group(SeedLayout layout, int space) {
+    private static VisitedSpace group(SeedLayout layout, int space) {
         List<SeededProposal> all =
                 IntStream.range(0, layout.size().proposals())
                         .mapToObj(layout::proposal)
@@ -128,7 +128,7 @@ record Visitors(List<Person> people, Group everyone) {
                                 .filter(one -> one.stage() == stage)
                                 .map(SeededProposal::id)
                                 .toList();
-        return new Group(
+        return new VisitedSpace(
                 layout.ids().space(space),
                 UserRows.slug(space),
                 space > 1,

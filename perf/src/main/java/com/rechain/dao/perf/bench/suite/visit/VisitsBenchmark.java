@@ -3,9 +3,9 @@ package com.rechain.dao.perf.bench.suite.visit;
 import com.rechain.dao.perf.bench.suite.visit.RouteCosts.Cost;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
 import com.rechain.dao.perf.bench.trial.FigureCollector;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.peer.ReleasedBuild;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -27,21 +27,22 @@ public final class VisitsBenchmark implements Benchmark {
 
     private static final Duration WARM_UP = Duration.ofMinutes(5);
 
-    private static final Target CPU = Target.of("CPU for a page", "ms").ratioAtMost(0.4);
-    private static final Target BUSY = Target.of("machine busy", "%");
-    private static final Target P95 = Target.of("p95 of the slowest step", "ms");
-    private static final Map<String, Target> WRITES =
+    private static final FigureTarget CPU =
+            FigureTarget.of("CPU for a page", "ms").ratioAtMost(0.4);
+    private static final FigureTarget BUSY = FigureTarget.of("machine busy", "%");
+    private static final FigureTarget P95 = FigureTarget.of("p95 of the slowest step", "ms");
+    private static final Map<String, FigureTarget> WRITES =
             new TreeMap<>(
                     Map.of(
                             RouteCosts.PUBLISHING,
-                            Target.of("CPU for writing and publishing", "ms"),
+                            FigureTarget.of("CPU for writing and publishing", "ms"),
                             "POST /api/v1/proposals/{proposal}/comments",
-                            Target.of("CPU for a comment", "ms"),
+                            FigureTarget.of("CPU for a comment", "ms"),
                             "POST " + BrowserRequests.REFRESH,
-                            Target.of("CPU for a refresh", "ms")));
+                            FigureTarget.of("CPU for a refresh", "ms")));
 
     /** The measurements of one build. */
-    private record Measured(List<Round> rounds, Map<String, Cost> routes) {
+    private record BuildMeasurement(List<VisitRound> rounds, Map<String, Cost> routes) {
         double millis(String route) {
             return Objects.requireNonNull(routes.get(route)).all() / 1e3;
         }
@@ -58,23 +59,23 @@ public final class VisitsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform peer = trial.startReleased().orElse(null);
-        Measured released =
+        BuildMeasurement released =
                 peer == null ? null : measure(trial, peer, VisitScript.released(trial.root()));
-        Measured today = measure(trial, trial.start(), VisitScript.today(trial.root()));
+        BuildMeasurement today = measure(trial, trial.start(), VisitScript.today(trial.root()));
 
         FigureCollector figures = trial.figures();
         WRITES.forEach((route, target) ->
                 figures.add(target, today, released, build -> build.millis(route)));
         for (int i = 0; i < today.rounds().size(); i++) {
-            Pair pair =
-                    new Pair(
+            RoundComparison pair =
+                    new RoundComparison(
                             figures,
                             today.rounds().get(i),
                             released == null ? null : released.rounds().get(i));
-            pair.add(CPU, Round::millisPerPage);
-            pair.add(BUSY, Round::percentBusy);
+            pair.add(CPU, VisitRound::millisPerPage);
+            pair.add(BUSY, VisitRound::percentBusy);
             pair.add(P95, round -> round.outcomes().highestP95());
         }
         String table =
@@ -84,19 +85,19 @@ public final class VisitsBenchmark implements Benchmark {
         figures.note("µs of CPU for a request:\n\n" + table);
     }
 
-    private static Measured measure(Trial trial, TemporaryPlatform platform, VisitScript script)
-            throws Exception {
+    private static BuildMeasurement measure(
+            BenchmarkRun trial, TemporaryPlatform platform, VisitScript script) throws Exception {
         try (Crowd crowd = new Crowd(trial, platform, script);
                 OpenLoop single = new OpenLoop(platform.gateway())) {
             crowd.warmUp(
                     Crowd.INITIAL_PEOPLE,
                     PEOPLE,
                     Collections.min(List.of(WARM_UP, trial.warmUpLimit())));
-            List<Round> rounds = new ArrayList<>();
+            List<VisitRound> rounds = new ArrayList<>();
             trial.runRounds(_ -> rounds.add(crowd.visit("visits", PEOPLE, Crowd.ROUND)));
             crowd.disconnectAll();
             single.allowLateSends();
-            return new Measured(
+            return new BuildMeasurement(
                     rounds,
                     new RouteCosts(platform, crowd.people(Crowd.INITIAL_PEOPLE), single)
                             .measure(script));
@@ -104,21 +105,22 @@ public final class VisitsBenchmark implements Benchmark {
     }
 
     /** A round of the current build, and the same round of the release if that was measured. */
-    private record Pair(FigureCollector figures, Round today, @Nullable Round released) {
-        void add(Target target, ToDoubleFunction<Round> figure) {
+    private record RoundComparison(
+            FigureCollector figures, VisitRound today, @Nullable VisitRound released) {
+        void add(FigureTarget target, ToDoubleFunction<VisitRound> figure) {
             if (checkValid(target, today) && (released == null || checkValid(target, released))) {
                 figures.add(target, today, released, figure);
             }
         }
 
-        private boolean checkValid(Target target, Round round) {
+        private boolean checkValid(FigureTarget target, VisitRound round) {
             Map<String, Integer> errors = round.outcomes().errors();
             if (!errors.isEmpty()) {
                 figures.note("a round was left out, because requests failed: " + errors);
-            } else if (!round.load().result().counts()) {
+            } else if (!round.load().result().wasSentAsPlanned()) {
                 figures.markMissing(target, "the generator could not keep the rate");
             }
-            return errors.isEmpty() && round.load().result().counts();
+            return errors.isEmpty() && round.load().result().wasSentAsPlanned();
         }
     }
 }

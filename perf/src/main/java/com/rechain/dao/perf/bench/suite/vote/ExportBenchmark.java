@@ -3,8 +3,8 @@ package com.rechain.dao.perf.bench.suite.vote;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.VerifierRun;
 import com.rechain.dao.perf.peer.ExternalProgram;
 import com.rechain.dao.perf.platform.PlatformDatabases;
@@ -29,13 +29,15 @@ import java.util.concurrent.Callable;
 
 /** Measures the export of all ballots of a large vote as CSV, and its archive. */
 public final class ExportBenchmark implements Benchmark {
-    private static final Target TIME = Target.of("time for a million ballots", "s").ratioAtMost(3);
+    private static final FigureTarget TIME =
+            FigureTarget.of("time for a million ballots", "s").ratioAtMost(3);
 
-    private static final Target CLOSING = Target.of("from the close to the result", "s");
-    private static final Target ARCHIVE = Target.of("time for their archive", "s");
-    private static final Target SIZE = Target.of("size of the archive", "MB");
-    private static final Target VERIFYING =
-            Target.of("time to verify it with a heap of 1 GiB", "s");
+    private static final FigureTarget CLOSING =
+            FigureTarget.of("from the close to the result", "s");
+    private static final FigureTarget ARCHIVE = FigureTarget.of("time for their archive", "s");
+    private static final FigureTarget SIZE = FigureTarget.of("size of the archive", "MB");
+    private static final FigureTarget VERIFYING =
+            FigureTarget.of("time to verify it with a heap of 1 GiB", "s");
     private static final int BALLOTS = 1_000_000;
     private static final int PROPOSALS = 10;
     private static final String ROWS =
@@ -60,7 +62,7 @@ public final class ExportBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         Path client = ExternalProgram.MARIADB.require();
         TemporaryPlatform platform = trial.start();
         SeedSize size =
@@ -91,8 +93,8 @@ public final class ExportBenchmark implements Benchmark {
                 new SeededLog(stores, proposal, Instant.now().truncatedTo(ChronoUnit.SECONDS)));
     }
 
-    private static void measureArchive(Trial trial, TemporaryPlatform platform, SeededLog log)
-            throws Exception {
+    private static void measureArchive(
+            BenchmarkRun trial, TemporaryPlatform platform, SeededLog log) throws Exception {
         System.out.println("  logging the ballots");
         log.fill();
         System.out.println("  closing the vote");

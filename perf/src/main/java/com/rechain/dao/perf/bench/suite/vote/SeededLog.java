@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.launch.Await;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.PlatformDatabases;
-import com.rechain.dao.perf.platform.Space;
 import com.rechain.dao.perf.seed.layout.SeededProposal;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.json.Sha256;
@@ -60,7 +60,9 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
                                 .formatted(LABEL.formatted(vote.id()), id()));
         if (!Await.until(
                 MAX_WAIT,
-                () -> stores.sql(Schema.VOTING).number("SELECT 1 FROM log_queue LIMIT 1") == 0)) {
+                () ->
+                        stores.sql(Schema.VOTING).queryLong("SELECT 1 FROM log_queue LIMIT 1")
+                                == 0)) {
             throw new IllegalStateException("the sequencer did not log the ballots");
         }
     }
@@ -72,7 +74,7 @@ record SeededLog(PlatformDatabases stores, SeededProposal vote, Instant end) {
                 .execute(
                         "UPDATE box SET ends_at = '%s' WHERE proposal_id = %s"
                                 .formatted(end.toString().replace("Z", ""), id()));
-        Space.awaitReadable(stores.anonymous(), path("/result"), MAX_WAIT);
+        LoadTestSpace.awaitReadable(stores.anonymous(), path("/result"), MAX_WAIT);
         return Duration.between(now, Instant.now()).toMillis() / 1e3;
     }
 

@@ -3,8 +3,8 @@ package com.rechain.dao.perf.bench.suite.vote;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.services.ServiceName;
 import java.sql.DriverManager;
@@ -20,9 +20,9 @@ public final class ShardsBenchmark implements Benchmark {
     /** {@code host:port/keyspace} of a vtgate that accepts {@code root} without a password. */
     private static final String VARIABLE = "DAO_BENCH_VTGATE";
 
-    private static final Target P50 = Target.of("p50 at 500/s", "ms");
-    private static final Target P99 = Target.of("p99 at 500/s", "ms");
-    private static final Target HELD = Target.of("rate held", "/s");
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 500/s", "ms");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 500/s", "ms");
+    private static final FigureTarget HELD = FigureTarget.of("rate held", "/s");
 
     private static final int MEMBERS = 200;
     private static final int PROPOSALS = 200;
@@ -44,7 +44,7 @@ public final class ShardsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         String vtgate = System.getenv(VARIABLE);
         if (vtgate == null) {
             trial.figures()
@@ -55,7 +55,8 @@ public final class ShardsBenchmark implements Benchmark {
         }
         trial.figures().note("%d shards".formatted(shards(vtgate)));
         trial.start(settings -> withVtgate(vtgate, settings));
-        WarmVotes votes = WarmVotes.prepare(trial, MEMBERS, PROPOSALS, 500, WARM_UP_RATES);
+        WarmedUpBallots votes =
+                WarmedUpBallots.prepare(trial, MEMBERS, PROPOSALS, 500, WARM_UP_RATES);
         trial.runRounds(_ -> {
             trial.figures().addLatency(P50, P99, votes.runSteadyLoad(), null);
             trial.figures().add(HELD, votes.search().findHighestRate());
@@ -97,7 +98,7 @@ public final class ShardsBenchmark implements Benchmark {
     private static long shards(String vtgate) {
         String keyspace = vtgate.substring(vtgate.indexOf('/') + 1);
         Sql sql = Sql.opening(() -> DriverManager.getConnection(url(vtgate), "root", ""));
-        return sql.texts("SHOW VITESS_SHARDS").stream()
+        return sql.queryStrings("SHOW VITESS_SHARDS").stream()
                 .filter(shard -> shard.startsWith(keyspace + "/"))
                 .count();
     }

@@ -4,10 +4,10 @@ import com.rechain.dao.devstack.client.SignedIn;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.measure.Memory;
-import com.rechain.dao.perf.platform.Space;
+import com.rechain.dao.perf.platform.LoadTestSpace;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import com.rechain.dao.services.ServiceName;
 import java.io.IOException;
@@ -24,12 +24,14 @@ import java.util.stream.IntStream;
 
 /** Measures the delay and the memory cost of streaming a vote's ballots to 10,000 people. */
 public final class StreamsBenchmark implements Benchmark {
-    private static final Target LOST = Target.of("streams lost", "").atMost(0);
-    private static final Target P50 = Target.of("p50 from ballot to client", "ms");
-    private static final Target P99 = Target.of("p99 from ballot to client", "ms").atMost(2_000);
-    private static final Target AT_GATEWAY = Target.of("gateway's memory for a stream", "KiB");
-    private static final Target AT_SERVICE =
-            Target.of("voting-service's memory for a stream", "KiB");
+    private static final FigureTarget LOST = FigureTarget.of("streams lost", "").atMost(0);
+    private static final FigureTarget P50 = FigureTarget.of("p50 from ballot to client", "ms");
+    private static final FigureTarget P99 =
+            FigureTarget.of("p99 from ballot to client", "ms").atMost(2_000);
+    private static final FigureTarget AT_GATEWAY =
+            FigureTarget.of("gateway's memory for a stream", "KiB");
+    private static final FigureTarget AT_SERVICE =
+            FigureTarget.of("voting-service's memory for a stream", "KiB");
 
     private static final int STREAMS = 10_000;
     // Each stream uses two sockets of a gateway, and many systems limit a process to 20,000.
@@ -56,9 +58,9 @@ public final class StreamsBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start(StreamsBenchmark::withRaisedLimits);
-        Space space = trial.createSpace();
+        LoadTestSpace space = trial.createSpace();
         List<SignedIn> voters = space.registerMembers(BALLOTS);
         List<UUID> proposals = space.openProposals(trial.roundCount() + 1);
         // The first vote warms everything up.
@@ -66,7 +68,7 @@ public final class StreamsBenchmark implements Benchmark {
         long gateway = memory(platform, ServiceName.GATEWAY);
         long service = memory(platform, ServiceName.VOTING_SERVICE);
         trial.runRounds(number -> {
-            Seen seen = watch(platform, proposals.get(number), voters, STREAMS);
+            StreamMeasurement seen = watch(platform, proposals.get(number), voters, STREAMS);
             trial.figures().add(LOST, seen.lost());
             trial.figures().add(P50, seen.p50());
             trial.figures().add(P99, seen.p99());
@@ -76,7 +78,8 @@ public final class StreamsBenchmark implements Benchmark {
     }
 
     /** The delays that the clients saw, and the memory of both services after the vote. */
-    private record Seen(int lost, double p50, double p99, long gateway, long service) {}
+    private record StreamMeasurement(
+            int lost, double p50, double p99, long gateway, long service) {}
 
     private static FleetSettings withRaisedLimits(FleetSettings settings) {
         String all = Integer.toString(2 * STREAMS);
@@ -89,7 +92,7 @@ public final class StreamsBenchmark implements Benchmark {
                 .withHeap(ServiceName.GATEWAY, HEAP);
     }
 
-    private static Seen watch(
+    private static StreamMeasurement watch(
             TemporaryPlatform platform, UUID proposal, List<SignedIn> voters, int streams)
             throws Exception {
         List<InetSocketAddress> gateways =
@@ -103,8 +106,8 @@ public final class StreamsBenchmark implements Benchmark {
             Future<?> cast = voting.submit(() -> vote(watchers, proposal, voters));
             watchers.await(voters.size());
             cast.get();
-            Seen seen =
-                    new Seen(
+            StreamMeasurement seen =
+                    new StreamMeasurement(
                             watchers.lost(),
                             watchers.delayMillis(0.5),
                             watchers.delayMillis(0.99),

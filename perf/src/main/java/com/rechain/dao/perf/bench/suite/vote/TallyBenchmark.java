@@ -3,8 +3,8 @@ package com.rechain.dao.perf.bench.suite.vote;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.text.Table;
 import com.rechain.dao.tally.ballot.BallotCheck;
 import com.rechain.dao.tally.ballot.Tally;
@@ -43,7 +43,7 @@ public final class TallyBenchmark implements Benchmark {
 
     @Override
     public BenchmarkDeclaration declaration() {
-        List<Target> targets =
+        List<FigureTarget> targets =
                 Stream.of(SystemName.values())
                         .flatMap(system -> Stream.of(counting(system), deciding(system)))
                         .toList();
@@ -56,7 +56,7 @@ public final class TallyBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         Map<Case, Run> best = new LinkedHashMap<>();
         for (SystemName system : SystemName.values()) {
             run(system, SIZES[1]);
@@ -77,12 +77,12 @@ public final class TallyBenchmark implements Benchmark {
         System.out.println(table(best));
     }
 
-    private static Target counting(SystemName system) {
-        return Target.of("counted, " + system.code(), "thousand/s");
+    private static FigureTarget counting(SystemName system) {
+        return FigureTarget.of("counted, " + system.code(), "thousand/s");
     }
 
-    private static Target deciding(SystemName system) {
-        return Target.of("decided, " + system.code(), "ms");
+    private static FigureTarget deciding(SystemName system) {
+        return FigureTarget.of("decided, " + system.code(), "ms");
     }
 
     private static Table table(Map<Case, Run> best) {

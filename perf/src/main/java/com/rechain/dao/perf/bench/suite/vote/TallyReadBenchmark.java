@@ -3,9 +3,9 @@ package com.rechain.dao.perf.bench.suite.vote;
 import com.rechain.dao.devstack.backing.Database;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
 import com.rechain.dao.perf.load.PlannedRequest;
 import com.rechain.dao.perf.platform.Sql;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
@@ -22,8 +22,8 @@ import java.util.UUID;
  * without ballots.
  */
 public final class TallyReadBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 100/s", "ms");
-    private static final Target P99 = Target.of("p99 at 100/s", "ms").atMost(10);
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 100/s", "ms");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 100/s", "ms").atMost(10);
 
     private static final int BALLOTS = 1_000_000;
     private static final int RATE = 100;
@@ -61,7 +61,7 @@ public final class TallyReadBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform =
                 trial.start(settings ->
                         settings.withVariable(

@@ -3,10 +3,10 @@ package com.rechain.dao.perf.bench.suite.vote;
 import com.rechain.dao.perf.bench.trial.BallotRequests;
 import com.rechain.dao.perf.bench.trial.Benchmark;
 import com.rechain.dao.perf.bench.trial.BenchmarkDeclaration;
+import com.rechain.dao.perf.bench.trial.BenchmarkRun;
+import com.rechain.dao.perf.bench.trial.FigureTarget;
 import com.rechain.dao.perf.bench.trial.MeasuredLoad;
-import com.rechain.dao.perf.bench.trial.Target;
-import com.rechain.dao.perf.bench.trial.Trial;
-import com.rechain.dao.perf.peer.RawCommits;
+import com.rechain.dao.perf.peer.CommitBaseline;
 import com.rechain.dao.perf.platform.TemporaryPlatform;
 import java.time.Duration;
 import java.util.List;
@@ -15,11 +15,11 @@ import java.util.function.UnaryOperator;
 
 /** Measures votes through the gateway, and compares them with bare commits on the same database. */
 public final class VotesBenchmark implements Benchmark {
-    private static final Target P50 = Target.of("p50 at 1,000/s", "ms");
-    private static final Target P99 = Target.of("p99 at 1,000/s", "ms");
-    private static final Target HELD = Target.of("rate held", "/s").ratioAtLeast(0.5);
-    private static final Target FRESH =
-            Target.of("CPU for a vote 10 s after a start", "times the warm").atMost(2);
+    private static final FigureTarget P50 = FigureTarget.of("p50 at 1,000/s", "ms");
+    private static final FigureTarget P99 = FigureTarget.of("p99 at 1,000/s", "ms");
+    private static final FigureTarget HELD = FigureTarget.of("rate held", "/s").ratioAtLeast(0.5);
+    private static final FigureTarget FRESH =
+            FigureTarget.of("CPU for a vote 10 s after a start", "times the warm").atMost(2);
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(10);
 
     // Low enough to leave idle CPU: saturated cores would cap the measured cost of a vote.
@@ -51,10 +51,11 @@ public final class VotesBenchmark implements Benchmark {
     }
 
     @Override
-    public void measure(Trial trial) throws Exception {
+    public void measure(BenchmarkRun trial) throws Exception {
         TemporaryPlatform platform = trial.start();
-        WarmVotes votes = WarmVotes.prepare(trial, MEMBERS, PROPOSALS, 1_000, WARM_UP_RATES);
-        RawCommits raw = new RawCommits(platform.backing().primary());
+        WarmedUpBallots votes =
+                WarmedUpBallots.prepare(trial, MEMBERS, PROPOSALS, 1_000, WARM_UP_RATES);
+        CommitBaseline raw = new CommitBaseline(platform.backing().primary());
         trial.runRounds(_ -> {
             trial.figures().addLatency(P50, P99, votes.runSteadyLoad(), null);
             double held = votes.search().findHighestRate();
@@ -66,7 +67,7 @@ public final class VotesBenchmark implements Benchmark {
 
     /** Compares the CPU cost of a vote after a restart with the warm cost, including the JIT. */
     private static void measureAfterRestart(
-            Trial trial, TemporaryPlatform platform, BallotRequests ballots) {
+            BenchmarkRun trial, TemporaryPlatform platform, BallotRequests ballots) {
         Function<String, MeasuredLoad> load =
                 what -> trial.load(what, FRESH_RATE, FIRST_SECONDS, ballots::next);
         // Gives the replica time to apply the raw commits.
@@ -80,7 +81,7 @@ public final class VotesBenchmark implements Benchmark {
         }
     }
 
-    private static double bestRawCommitRate(RawCommits raw) throws Exception {
+    private static double bestRawCommitRate(CommitBaseline raw) throws Exception {
         double best = 0;
         for (int connections : RAW_CONNECTIONS) {
             double commits = raw.measure(connections, RAW_COMMIT_TIME);

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The recent changes of memberships, including at least those of the last {@link #COVERED}.
+ * The recent changes of memberships, including at least those of the last {@link #HISTORY_LENGTH}.
  * Processes poll them from user-service to invalidate their caches.
  *
  * @param ageMillis how old the list was when user-service sent it
  */
 public record ChangedMembers(long ageMillis, List<Change> changes) {
     /** A caller whose last response is older than this may have missed a change. */
-    public static final Duration COVERED = Duration.ofSeconds(10);
+    public static final Duration HISTORY_LENGTH = Duration.ofSeconds(10);
 
     public ChangedMembers {
         changes = List.copyOf(changes);

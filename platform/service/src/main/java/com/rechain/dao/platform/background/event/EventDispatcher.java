@@ -2,7 +2,7 @@ package com.rechain.dao.platform.background.event;
 
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.request.TraceContext;
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
@@ -38,7 +38,7 @@ public class EventDispatcher {
     private final Inbox inbox;
     private final MeterRegistry metrics;
     private final Tracing tracing;
-    private final Activity activity;
+    private final InstanceActivity activity;
     private final String consumer;
 
     EventDispatcher(
@@ -46,7 +46,7 @@ public class EventDispatcher {
             Inbox inbox,
             MeterRegistry metrics,
             Tracing tracing,
-            Activity activity,
+            InstanceActivity activity,
             @ConfigProperty(name = "quarkus.application.name") String consumer) {
         for (EventHandler handler : handlers) {
             for (String type : handler.types()) {
@@ -153,7 +153,7 @@ public class EventDispatcher {
 
     private void apply(Event event, EventHandler handler) {
         boolean applied =
-                handler.handleAlone(event)
+                handler.handleWithoutTransaction(event)
                         || QuarkusTransaction.requiringNew()
                                 .call(() -> {
                                     boolean first = inbox.markSeenIfNew(consumer, event);

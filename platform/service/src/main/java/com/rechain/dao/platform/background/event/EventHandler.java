@@ -13,7 +13,7 @@ public interface EventHandler {
      *
      * @return false, without any effect, if the event needs {@link #handle}
      */
-    default boolean handleAlone(Event event) {
+    default boolean handleWithoutTransaction(Event event) {
         return false;
     }
 

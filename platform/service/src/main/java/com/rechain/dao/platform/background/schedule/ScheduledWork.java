@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.background.schedule;
 
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import io.quarkus.runtime.ShutdownEvent;
@@ -19,8 +19,8 @@ import org.jboss.logging.Logger;
 /**
  * Starts the scheduler once the database is reachable and has its tables. Until then it is halted
  * ({@code quarkus.scheduler.start-mode}), because it would start before the migration and every
- * task would fail. While the instance is unused ({@linkplain Activity quiet}), the scheduler is
- * paused most of the time.
+ * task would fail. While the instance is unused ({@linkplain InstanceActivity quiet}), the
+ * scheduler is paused most of the time.
  */
 @ApplicationScoped
 public class ScheduledWork {
@@ -33,7 +33,7 @@ public class ScheduledWork {
 
     private final Scheduler scheduler;
     private final Primary primary;
-    private final Activity activity;
+    private final InstanceActivity activity;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("scheduled-work").factory());
@@ -42,7 +42,7 @@ public class ScheduledWork {
     private boolean paused;
     private long ticks;
 
-    ScheduledWork(Scheduler scheduler, Primary primary, Activity activity) {
+    ScheduledWork(Scheduler scheduler, Primary primary, InstanceActivity activity) {
         this.activity = activity;
         this.scheduler = scheduler;
         this.primary = primary;
@@ -65,7 +65,8 @@ public class ScheduledWork {
         // While quiet, resume for just over a second per period; the scheduler checks every second.
         boolean shouldPause =
                 activity.isQuiet()
-                        && ticks++ % (Activity.QUIET_SECONDS * TICKS_A_SECOND) > TICKS_A_SECOND;
+                        && ticks++ % (InstanceActivity.QUIET_SECONDS * TICKS_A_SECOND)
+                                > TICKS_A_SECOND;
         if (shouldPause && !paused) {
             scheduler.pause();
         } else if (paused && !shouldPause) {

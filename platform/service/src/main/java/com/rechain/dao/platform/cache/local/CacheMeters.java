@@ -67,14 +67,14 @@ public final class CacheMeters {
         }
     }
 
-    public void loaded(long startNanos) {
+    public void recordLoad(long startNanos) {
         long nanos = System.nanoTime() - startNanos;
         loadCount.increment();
         loadNanos.add(nanos);
         loads.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    public void warmed() {
+    public void recordWarmed() {
         warmedKeys.increment();
     }
 

@@ -64,15 +64,13 @@ public final class LocalTier<K, V> {
                 && System.nanoTime() - entry.arrivedAt() > spec.ttl().toNanos();
     }
 
-    /**
-     * Counts how often the tier was emptied. Read it before a load and pass it to {@link #keep}.
-     */
+    /** Counts how often the tier was emptied. Read it before a load and pass it to {@link #put}. */
     public long epoch() {
         return clearCount.get();
     }
 
     /** Stores {@code entry}, unless it may have been invalidated since the load began. */
-    public void keep(K key, CacheEntry<V> entry, long epochBefore) {
+    public void put(K key, CacheEntry<V> entry, long epochBefore) {
         List<String> tags = spec.tags().apply(key);
         // The index first: then an invalidation either finds the key there, or is seen by the check
         // below.
@@ -111,7 +109,7 @@ public final class LocalTier<K, V> {
     }
 
     /** Removes all entries, and prevents running loads from being stored. */
-    public void forget() {
+    public void clear() {
         clearCount.incrementAndGet();
         entries.invalidateAll();
     }

@@ -51,7 +51,7 @@ public final class TagInvalidationTimes {
      * Forgets the older invalidations. Needed after a gap in the messages: from then on only Redis
      * knows them.
      */
-    public void forgetKnown() {
+    public void clearKnown() {
         known.invalidateAll();
     }
 

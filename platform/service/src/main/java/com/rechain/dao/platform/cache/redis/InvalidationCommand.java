@@ -11,8 +11,11 @@ import java.util.Optional;
  * @param edgeChannel the channel to the gateways, if responses cached there carry this tag
  */
 public record InvalidationCommand(
-        InvalidationMessage what, String stampKey, String channel, Optional<String> edgeChannel) {
+        InvalidationMessage message,
+        String stampKey,
+        String channel,
+        Optional<String> edgeChannel) {
     InvalidationCommand later(InvalidationCommand other) {
-        return what.version() > other.what().version() ? this : other;
+        return message.version() > other.message().version() ? this : other;
     }
 }

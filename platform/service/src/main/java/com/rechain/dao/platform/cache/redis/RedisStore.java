@@ -81,25 +81,25 @@ public class RedisStore {
     }
 
     /** The result of looking up a key in Redis. */
-    public sealed interface Found {
+    public sealed interface RedisLookup {
         /** A cached entry; {@code value} is empty if the source has no value for the key. */
-        record Held(long version, Optional<byte[]> value) implements Found {}
+        record StoredEntry(long version, Optional<byte[]> value) implements RedisLookup {}
 
         /** No entry: the caller must load it. {@code stamp} is the last invalidation of its tag. */
-        record Missing(long stamp) implements Found {}
+        record Missing(long stamp) implements RedisLookup {}
 
         /** No entry, but another instance is loading it. */
-        record BeingLoaded(long stamp) implements Found {}
+        record BeingLoaded(long stamp) implements RedisLookup {}
 
         /** Redis does not answer. */
-        record NoAnswer() implements Found {}
+        record NoAnswer() implements RedisLookup {}
     }
 
     /**
      * Finds an entry that is newer than {@code required} and than the stamp of its first tag. If
      * Redis has no stamp, stores the given default. On a miss, tries to take the lease for loading.
      */
-    public Found find(RedisKeys.Entry keys, long required, long defaultStamp) {
+    public RedisLookup find(RedisKeys.Entry keys, long required, long defaultStamp) {
         Response found =
                 redis.send(
                         Request.cmd(Command.EVAL)
@@ -113,7 +113,7 @@ public class RedisStore {
                                 .arg(version(required))
                                 .arg(LEASE.toMillis()));
         if (found == null) {
-            return new Found.NoAnswer();
+            return new RedisLookup.NoAnswer();
         }
         byte[] stored = found.get(1) == null ? new byte[0] : found.get(1).toBuffer().getBytes();
         long stamp = found.get(0).toLong();
@@ -121,8 +121,8 @@ public class RedisStore {
             return decode(stored);
         }
         return found.size() > 2 && found.get(2).toInteger() == 1
-                ? new Found.Missing(stamp)
-                : new Found.BeingLoaded(stamp);
+                ? new RedisLookup.Missing(stamp)
+                : new RedisLookup.BeingLoaded(stamp);
     }
 
     /**
@@ -183,8 +183,8 @@ public class RedisStore {
      * Queues the recent invalidations again, because the new Redis server may lack them after a
      * failover.
      */
-    public void repeatLatest() {
-        unsent.repeatLatest();
+    public void requeueRecent() {
+        unsent.requeueRecent();
     }
 
     /** Publishes changes to the other instances. If Redis is down, they are retried later. */
@@ -195,7 +195,7 @@ public class RedisStore {
         // The key only chooses a node of a cluster.
         Request request =
                 Request.cmd(Command.EVAL).arg(PUBLISH).arg(1).arg(changes.getFirst().stampKey());
-        changes.forEach(change -> request.arg(change.channel()).arg(change.what().write()));
+        changes.forEach(change -> request.arg(change.channel()).arg(change.message().write()));
         if (redis.send(request) == null) {
             changes.forEach(unsent::add);
         }
@@ -207,12 +207,12 @@ public class RedisStore {
                         .arg(INVALIDATE)
                         .arg(1)
                         .arg(invalidation.stampKey())
-                        .arg(version(invalidation.what().version()))
+                        .arg(version(invalidation.message().version()))
                         .arg(STAMP_TTL.toMillis())
                         .arg(invalidation.channel())
-                        .arg(invalidation.what().write())
+                        .arg(invalidation.message().write())
                         .arg(invalidation.edgeChannel().orElse(""))
-                        .arg(invalidation.what().tag());
+                        .arg(invalidation.message().tag());
         return redis.send(request) != null;
     }
 
@@ -225,14 +225,14 @@ public class RedisStore {
         return encoded;
     }
 
-    private static Found.Held decode(byte[] stored) {
+    private static RedisLookup.StoredEntry decode(byte[] stored) {
         Optional<byte[]> value =
                 stored[VERSION_LENGTH] == ABSENT
                         ? Optional.empty()
                         : Optional.of(
                                 Arrays.copyOfRange(stored, VERSION_LENGTH + 1, stored.length));
         long version = Long.parseLong(new String(stored, 0, VERSION_LENGTH, US_ASCII));
-        return new Found.Held(version, value);
+        return new RedisLookup.StoredEntry(version, value);
     }
 
     private static String version(long micros) {

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.cache.redis;
 
 import com.rechain.dao.platform.cache.local.CacheMeters;
 import com.rechain.dao.platform.cache.local.TagInvalidationTimes;
-import com.rechain.dao.platform.cache.redis.RedisStore.Found;
+import com.rechain.dao.platform.cache.redis.RedisStore.RedisLookup;
 import com.rechain.dao.platform.cache.spec.CacheEntry;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
@@ -58,20 +58,22 @@ public final class SharedTier<K, V> {
         long minVersion = Math.max(required, stampOfAllBut(firstTag, tags));
         long waitUntil = System.nanoTime() + LONGEST_WAIT_NANOS;
         while (true) {
-            Found found = remote.find(entryKeys, minVersion, stampIfUnknown());
-            if (found instanceof Found.BeingLoaded && System.nanoTime() - waitUntil < 0) {
+            RedisLookup found = remote.find(entryKeys, minVersion, stampIfUnknown());
+            if (found instanceof RedisLookup.BeingLoaded && System.nanoTime() - waitUntil < 0) {
                 LockSupport.parkNanos(RETRY_EVERY_NANOS);
                 continue;
             }
-            meters.recordRemoteLookup(found instanceof Found.Held);
+            meters.recordRemoteLookup(found instanceof RedisLookup.StoredEntry);
             return switch (found) {
-                case Found.Held(long version, Optional<byte[]> bytes) -> decode(version, bytes);
-                case Found.Missing(long stamp) -> {
+                case RedisLookup.StoredEntry(long version, Optional<byte[]> bytes) ->
+                        decode(version, bytes);
+                case RedisLookup.Missing(long stamp) -> {
                     invalidationTimes.recordFromRedis(firstTag, stamp);
                     yield loadForAll(entryKeys, Math.max(minVersion, stamp), source);
                 }
-                case Found.BeingLoaded(long stamp) -> source.apply(Math.max(minVersion, stamp));
-                case Found.NoAnswer() -> source.apply(minVersion);
+                case RedisLookup.BeingLoaded(long stamp) ->
+                        source.apply(Math.max(minVersion, stamp));
+                case RedisLookup.NoAnswer() -> source.apply(minVersion);
             };
         }
     }
@@ -81,7 +83,7 @@ public final class SharedTier<K, V> {
         boolean kept = false;
         try {
             CacheEntry<V> entry = source.apply(required);
-            if (entry.version() > Loader.NOT_TO_BE_KEPT) {
+            if (entry.version() > Loader.UNCACHEABLE_VERSION) {
                 remote.put(
                         entryKeys,
                         entry.version(),

@@ -24,11 +24,11 @@ final class UnsentInvalidations {
 
     /** Remembers an invalidation that is being sent, in case a failover loses it. */
     void remember(InvalidationCommand sent) {
-        latest.asMap().merge(sent.what().tag(), sent, InvalidationCommand::later);
+        latest.asMap().merge(sent.message().tag(), sent, InvalidationCommand::later);
     }
 
     void add(InvalidationCommand unsent) {
-        String tag = unsent.what().tag();
+        String tag = unsent.message().tag();
         if (byTag.size() >= MAX_UNSENT) {
             LOG.warnf(
                     "Dropped the invalidation of %s, because too many wait for Redis; old entries stay until they expire",
@@ -38,7 +38,7 @@ final class UnsentInvalidations {
         byTag.merge(tag, unsent, InvalidationCommand::later);
     }
 
-    void repeatLatest() {
+    void requeueRecent() {
         latest.asMap().values().forEach(this::add);
     }
 

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.cache.response;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.request.IfNoneMatch;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -37,7 +37,7 @@ public class ConditionalResponses {
                 prepared.encodingFor(
                         current.getCurrent().request().getHeader(HttpHeaders.ACCEPT_ENCODING));
         return buildResponse(prepared, encoding, ifNoneMatch)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_EVERYONE)
                 .header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING)
                 .header(CACHE_TAG, String.join(",", tags));
     }
@@ -46,14 +46,14 @@ public class ConditionalResponses {
     public Response.ResponseBuilder personal(
             PreparedResponse prepared, @Nullable String ifNoneMatch) {
         return buildResponse(prepared, Encoding.IDENTITY, ifNoneMatch)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER);
     }
 
     /** A private response that no cache may store. */
     public Response.ResponseBuilder uncached(
             PreparedResponse prepared, @Nullable String ifNoneMatch) {
         return buildResponse(prepared, Encoding.IDENTITY, ifNoneMatch)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE);
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE);
     }
 
     private static Response.ResponseBuilder buildResponse(

@@ -2,7 +2,7 @@ package com.rechain.dao.platform.cache.response;
 
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.lease.AnnouncementLease;
-import com.rechain.dao.platform.lease.PartMark;
+import com.rechain.dao.platform.lease.PagePartCacheRules;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -30,7 +30,7 @@ public class PageParts {
 
     /** Whether the gateway asks for a part of a page. */
     public boolean isAsked() {
-        return current.getCurrent().request().headers().contains(PartMark.HEADER);
+        return current.getCurrent().request().headers().contains(PagePartCacheRules.HEADER);
     }
 
     /** Shares the response among all members of the space, until {@code validUntil}. */
@@ -45,20 +45,21 @@ public class PageParts {
 
     /** Caches the response for the caller only. A change of their memberships drops it too. */
     public void forCaller(List<String> tags) {
-        mark(PartMark.CALLER, PreparedResponse.FOREVER, false, tags);
+        mark(PagePartCacheRules.CALLER, PreparedResponse.FOREVER, false, tags);
     }
 
     public void forAnyone(List<String> tags) {
-        mark(PartMark.ANYONE, PreparedResponse.FOREVER, false, tags);
+        mark(PagePartCacheRules.ANYONE, PreparedResponse.FOREVER, false, tags);
     }
 
     private void mark(String readers, Instant validUntil, boolean mayLag, List<String> tags) {
-        if (isAsked() && !caches.hasAnsweredWithOldData()) {
+        if (isAsked() && !caches.hasServedStaleData()) {
             Instant now = clock.instant();
-            Instant latest = now.plus(AnnouncementLease.LONGEST_KEPT);
+            Instant latest = now.plus(AnnouncementLease.MAX_CACHE_AGE);
             Duration left = Duration.between(now, validUntil.isAfter(latest) ? latest : validUntil);
-            PartMark mark = new PartMark(readers, Math.max(0, left.toMillis()), mayLag, tags);
-            current.getCurrent().response().putHeader(PartMark.HEADER, mark.write());
+            PagePartCacheRules mark =
+                    new PagePartCacheRules(readers, Math.max(0, left.toMillis()), mayLag, tags);
+            current.getCurrent().response().putHeader(PagePartCacheRules.HEADER, mark.write());
         }
     }
 }

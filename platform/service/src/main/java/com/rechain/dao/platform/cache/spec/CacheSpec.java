@@ -26,7 +26,7 @@ import java.util.function.ToIntFunction;
  * @param edgeTags the kinds of tags whose invalidation is sent to the edge, because public
  *     responses made from this cache carry them
  * @param loader loads a value from its source
- * @param oldWithoutPrimary if the primary is down, return the replica's value even if it was
+ * @param staleIfPrimaryDown if the primary is down, return the replica's value even if it was
  *     invalidated, but never an older one than the reader has seen
  * @param keptUnderLease whether a process keeps a value beyond {@code ttl} while it has missed no
  *     invalidation
@@ -42,7 +42,7 @@ public record CacheSpec<K, V>(
         Function<K, List<String>> tags,
         Set<String> edgeTags,
         Loader<K, V> loader,
-        boolean oldWithoutPrimary,
+        boolean staleIfPrimaryDown,
         boolean keptUnderLease,
         int warmed) {
 
@@ -73,7 +73,7 @@ public record CacheSpec<K, V>(
     public Duration lifetimeInProcess(CacheEntry<V> entry) {
         Duration usual = lifetime(entry);
         return keptUnderLease && entry.value() != null
-                ? usual.plus(AnnouncementLease.LONGEST_KEPT)
+                ? usual.plus(AnnouncementLease.MAX_CACHE_AGE)
                 : usual;
     }
 
@@ -126,17 +126,17 @@ public record CacheSpec<K, V>(
             return this;
         }
 
-        public Builder<K, V> living(Duration longest) {
+        public Builder<K, V> expiringAfter(Duration longest) {
             ttl = longest;
             return this;
         }
 
-        public Builder<K, V> absentFor(Duration longest) {
+        public Builder<K, V> cachingAbsenceFor(Duration longest) {
             negativeTtl = longest;
             return this;
         }
 
-        public Builder<K, V> upTo(long bytes) {
+        public Builder<K, V> limitedToBytes(long bytes) {
             maximumBytes = bytes;
             return this;
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Loader<K, V> {
     /** The version of a value that may be returned once but not cached. */
-    long NOT_TO_BE_KEPT = 0;
+    long UNCACHEABLE_VERSION = 0;
 
     /**
      * The current value, or empty if there is none. It must include every commit up to the given

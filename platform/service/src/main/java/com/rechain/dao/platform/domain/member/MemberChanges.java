@@ -3,7 +3,7 @@ package com.rechain.dao.platform.domain.member;
 import com.rechain.dao.platform.cache.CacheRegistry;
 import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.lease.Audience;
-import com.rechain.dao.platform.lease.MemberWatch;
+import com.rechain.dao.platform.lease.MembershipInvalidator;
 import com.rechain.dao.platform.security.session.EndedSessions;
 import com.rechain.dao.platform.storage.announce.AnnouncementListener;
 import com.rechain.dao.platform.storage.announce.Announcements;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 @ApplicationScoped
 public class MemberChanges implements AnnouncementListener {
     private final Announcements announcements;
-    private final MemberWatch watch;
+    private final MembershipInvalidator watch;
 
     MemberChanges(
             Announcements announcements,
@@ -30,15 +30,15 @@ public class MemberChanges implements AnnouncementListener {
             PrimaryTime time) {
         this.announcements = announcements;
         watch =
-                new MemberWatch(
+                new MembershipInvalidator(
                         System::nanoTime, tag -> caches.invalidateLocally(time.latest(), tag));
         announcements.listen(this);
-        sessions.observeMembers(watch::listed);
+        sessions.observeMembers(watch::applyPolled);
     }
 
     /** The tags of a cache entry that depends on the memberships of an account. */
     public static List<String> tags(UUID accountId) {
-        return MemberWatch.tags(accountId);
+        return MembershipInvalidator.tags(accountId);
     }
 
     /** Whether cached memberships may be used now. Check this before each read. */
@@ -54,7 +54,7 @@ public class MemberChanges implements AnnouncementListener {
      */
     public void announce(Collection<UUID> accountIds, boolean revokes) {
         long leasesEndNanos = System.nanoTime() + AnnouncementLease.LENGTH.toNanos();
-        List<String> lines = MemberWatch.announcements(accountIds);
+        List<String> lines = MembershipInvalidator.announcements(accountIds);
         if (!announcements.announce(Audience.PLATFORM, lines).join() && revokes) {
             // Unconfirmed: wait until every instance's cache lease has expired.
             new CompletableFuture<Boolean>()

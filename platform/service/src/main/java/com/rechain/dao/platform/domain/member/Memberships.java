@@ -46,8 +46,8 @@ public class Memberships {
                                 .holding(
                                         "the user's spaces and roles",
                                         spaces -> BYTES_OF_A_SPACE * (1 + spaces.size()))
-                                .living(AnnouncementLease.LONGEST_KEPT)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(AnnouncementLease.MAX_CACHE_AGE)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(MemberChanges::tags)
                                 .loadedBy(this::load)
                                 .build());
@@ -72,7 +72,9 @@ public class Memberships {
     /** Whether the local cache has this membership. Never blocks. */
     public boolean isKnownMember(UUID spaceId, UUID userId) {
         return changes.isCacheUsable()
-                && cache.known(userId).flatMap(spaces -> member(spaces, spaceId)).isPresent();
+                && cache.getIfInMemory(userId)
+                        .flatMap(spaces -> member(spaces, spaceId))
+                        .isPresent();
     }
 
     /** The cached membership; empty for non-members, for whom user-service is asked. */
@@ -98,6 +100,6 @@ public class Memberships {
     private Versioned<Optional<List<JoinedSpace>>> load(UUID userId, long required) {
         long version = time.earliestAfter(required);
         Optional<List<JoinedSpace>> spaces = users.spacesOf(userId);
-        return new Versioned<>(spaces.isPresent() ? version : Loader.NOT_TO_BE_KEPT, spaces);
+        return new Versioned<>(spaces.isPresent() ? version : Loader.UNCACHEABLE_VERSION, spaces);
     }
 }

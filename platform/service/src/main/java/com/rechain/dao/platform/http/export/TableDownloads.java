@@ -3,7 +3,7 @@ package com.rechain.dao.platform.http.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.platform.encoding.Digests;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
 import io.vertx.core.http.HttpServerResponse;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -52,7 +52,7 @@ public class TableDownloads {
                 };
         return Response.ok(body)
                 .type(format.mediaType())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .header(HttpHeaders.CONTENT_DISPOSITION, name.disposition(format.extension()))
                 .header("Trailer", DIGEST)
                 .build();
@@ -74,7 +74,7 @@ public class TableDownloads {
                 };
         return Response.ok(body)
                 .type(MediaType.TEXT_PLAIN)
-                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                 .build();
     }
 

@@ -27,7 +27,7 @@ public class InternalOnlyFilter implements ContainerRequestFilter {
     public void filter(ContainerRequestContext request) {
         String offered = request.getHeaderString(InternalOnly.SECRET_HEADER);
         // A caller with a wrong secret must not learn that the resource exists.
-        if (!InternalSecret.isKnown(config.get(), offered)) {
+        if (!InternalSecret.matches(config.get(), offered)) {
             request.abortWith(
                     ProblemResponses.of(
                             PlatformProblem.NOT_FOUND.with("There is nothing at this address.")));

@@ -12,7 +12,7 @@ public final class InternalSecret {
     private InternalSecret() {}
 
     /** Whether {@code offered} is the secret. Takes the same time for every wrong value. */
-    public static boolean isKnown(InternalConfig config, @Nullable String offered) {
+    public static boolean matches(InternalConfig config, @Nullable String offered) {
         Optional<String> secret = config.secret().filter(text -> !text.isBlank());
         return offered != null
                 && secret.isPresent()

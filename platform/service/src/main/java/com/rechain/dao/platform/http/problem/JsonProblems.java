@@ -46,7 +46,7 @@ final class JsonProblems {
             case MismatchedInputException time when time.getTargetType() == Instant.class ->
                     unreadableTime(time);
             case MismatchedInputException mismatch ->
-                    fieldProblem(mismatch, "type", ExpectedForm.message(mismatch));
+                    fieldProblem(mismatch, "type", JsonTypeHint.message(mismatch));
             case JsonMappingException mapping ->
                     fieldProblem(mapping, "value", "has an invalid value");
             case StreamConstraintsException _ ->

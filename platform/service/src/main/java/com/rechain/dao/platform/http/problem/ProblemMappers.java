@@ -9,7 +9,7 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.failure.Causes;
 import com.rechain.dao.platform.runtime.failure.RemoteFailure;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
-import com.rechain.dao.platform.runtime.measure.Timeouts;
+import com.rechain.dao.platform.runtime.measure.TimeoutMetrics;
 import com.rechain.dao.platform.security.TokenFlaw;
 import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.ForbiddenException;
@@ -35,11 +35,11 @@ public class ProblemMappers {
     private static final Logger LOG = Logger.getLogger(ProblemMappers.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final Timeouts timeouts;
+    private final TimeoutMetrics timeouts;
     private final CurrentCaller caller;
     private final AllowedMethods methods;
 
-    ProblemMappers(Timeouts timeouts, CurrentCaller caller, AllowedMethods methods) {
+    ProblemMappers(TimeoutMetrics timeouts, CurrentCaller caller, AllowedMethods methods) {
         this.timeouts = timeouts;
         this.caller = caller;
         this.methods = methods;

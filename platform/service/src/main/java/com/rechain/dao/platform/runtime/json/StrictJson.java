@@ -48,7 +48,8 @@ public class StrictJson implements ObjectMapperCustomizer {
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS);
         mapper.registerModule(
-                new SimpleModule("rfc-3339").addDeserializer(Instant.class, new Rfc3339()));
+                new SimpleModule("rfc-3339")
+                        .addDeserializer(Instant.class, new Rfc3339Deserializer()));
         // A number is not accepted as text: 17 is not "17".
         mapper.coercionConfigFor(LogicalType.Textual)
                 .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)

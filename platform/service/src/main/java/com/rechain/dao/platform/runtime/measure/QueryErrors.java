@@ -16,7 +16,7 @@ public final class QueryErrors implements ExceptionInterceptor {
     @Override
     public ExceptionInterceptor init(Properties properties, Log log) {
         for (QueryError error : QueryError.values()) {
-            counters.put(error, counter(Database.of(properties), error));
+            counters.put(error, counter(DatabaseLabel.of(properties), error));
         }
         return this;
     }
@@ -33,7 +33,7 @@ public final class QueryErrors implements ExceptionInterceptor {
     @Override
     public void destroy() {}
 
-    private static Counter counter(Database database, QueryError error) {
+    private static Counter counter(DatabaseLabel database, QueryError error) {
         return Counter.builder("dao.database.errors")
                 .description("Statements and connections that failed")
                 .tag("database", database.label())

@@ -26,7 +26,7 @@ public final class QueryTimes implements QueryInterceptor {
         timer =
                 Timer.builder("dao.database.query")
                         .description("Time from sending a statement to its answer")
-                        .tag("database", Database.of(properties).label())
+                        .tag("database", DatabaseLabel.of(properties).label())
                         .register(Metrics.globalRegistry);
         return this;
     }

@@ -1,9 +1,9 @@
 package com.rechain.dao.platform.storage.announce;
 
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.lease.AnnouncementChannels;
 import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.lease.Audience;
-import com.rechain.dao.platform.lease.Channels;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
@@ -44,7 +44,7 @@ public class Announcements {
     private final BestEffortRedis bestEffort;
     private final String service;
     private final AnnouncementLease lease;
-    private final Receipts receipts;
+    private final AnnouncementAcks receipts;
     private volatile @Nullable Subscription current;
 
     public Announcements(
@@ -57,7 +57,7 @@ public class Announcements {
         this.bestEffort = bestEffort;
         this.service = service;
         lease = new AnnouncementLease(service, System::nanoTime, clock);
-        receipts = new Receipts(lease);
+        receipts = new AnnouncementAcks(lease);
         metrics.gauge("dao.announcements.lease", lease, own -> own.holds() ? 1 : 0);
     }
 
@@ -71,7 +71,7 @@ public class Announcements {
         Subscription subscription = current;
         if (subscription != null) {
             subscription.end();
-            bestEffort.send(publishCommand(Channels.PLATFORM, "bye " + instance));
+            bestEffort.send(publishCommand(AnnouncementChannels.PLATFORM, "bye " + instance));
         }
     }
 
@@ -84,7 +84,7 @@ public class Announcements {
      * acknowledgement.
      */
     public String channel() {
-        return Channels.ofService(service);
+        return AnnouncementChannels.ofService(service);
     }
 
     public boolean isReceiving() {
@@ -109,16 +109,16 @@ public class Announcements {
      */
     public CompletableFuture<Boolean> announce(Audience audience, List<String> announcements) {
         announcements.forEach(this::apply);
-        Receipts.Awaited awaited = receipts.expect(audience);
+        AnnouncementAcks.PendingAnnouncement awaited = receipts.expect(audience);
         publish(
-                audience == Audience.PLATFORM ? Channels.PLATFORM : channel(),
+                audience == Audience.PLATFORM ? AnnouncementChannels.PLATFORM : channel(),
                 "tell "
                         + instance
                         + " "
                         + awaited.number()
                         + " "
                         + String.join("\n", announcements));
-        return awaited.heardByAll();
+        return awaited.acknowledgedByAll();
     }
 
     private void tick() {
@@ -141,7 +141,10 @@ public class Announcements {
         }
         Subscription fresh =
                 new Subscription(
-                        List.of(channel(), Channels.PLATFORM, Channels.ofInstance(instance)),
+                        List.of(
+                                channel(),
+                                AnnouncementChannels.PLATFORM,
+                                AnnouncementChannels.ofInstance(instance)),
                         new Messages());
         current = fresh;
         fresh.begin(redis);
@@ -150,7 +153,7 @@ public class Announcements {
     private void sendHeartbeat() {
         send(
                 publishCommand(
-                        Channels.PLATFORM,
+                        AnnouncementChannels.PLATFORM,
                         "beat " + instance + " " + System.nanoTime() + " " + service));
     }
 
@@ -220,7 +223,7 @@ public class Announcements {
                 receipts.received(number, null);
             } else {
                 announcements.lines().forEach(Announcements.this::apply);
-                publish(Channels.ofInstance(sender), "ack " + instance + " " + number);
+                publish(AnnouncementChannels.ofInstance(sender), "ack " + instance + " " + number);
             }
         }
     }

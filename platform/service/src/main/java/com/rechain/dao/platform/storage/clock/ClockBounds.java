@@ -8,16 +8,16 @@ final class ClockBounds {
     /** Two clocks drift apart by at most the elapsed time divided by this number. */
     private static final long DRIFT = 10_000;
 
-    private volatile Reading known;
+    private volatile BoundsSample known;
 
     /**
      * When {@link System#nanoTime} was {@code nanos}, the other clock was within these microsecond
      * bounds.
      */
-    private record Reading(long nanos, long earliest, long latest) {}
+    private record BoundsSample(long nanos, long earliest, long latest) {}
 
     ClockBounds(long nanos, long earliest, long latest) {
-        known = new Reading(nanos, earliest, latest);
+        known = new BoundsSample(nanos, earliest, latest);
     }
 
     /**
@@ -30,18 +30,18 @@ final class ClockBounds {
         long to = Math.min(latest, latest(answeredNanos));
         known =
                 from <= to
-                        ? new Reading(answeredNanos, from, to)
-                        : new Reading(answeredNanos, micros, latest);
+                        ? new BoundsSample(answeredNanos, from, to)
+                        : new BoundsSample(answeredNanos, micros, latest);
     }
 
     long earliest(long nanos) {
-        Reading reading = known;
+        BoundsSample reading = known;
         long elapsedMicros = (nanos - reading.nanos()) / 1_000;
         return reading.earliest() + elapsedMicros - Math.abs(elapsedMicros) / DRIFT - 1;
     }
 
     long latest(long nanos) {
-        Reading reading = known;
+        BoundsSample reading = known;
         long elapsedMicros = (nanos - reading.nanos()) / 1_000;
         return reading.latest() + elapsedMicros + Math.abs(elapsedMicros) / DRIFT + 1;
     }

@@ -57,7 +57,7 @@ public class IdempotencyKeys {
                                 tryClaim(request)
                                         ? runAndStore(request, action)
                                         : replayStored(request));
-            } catch (NoSuccess e) {
+            } catch (UnsuccessfulResponse e) {
                 return e.response;
             } catch (ClaimLost e) {
                 if (attempt == CLAIM_ATTEMPTS) {
@@ -70,7 +70,7 @@ public class IdempotencyKeys {
     private Response runAndStore(IdempotentRequest request, Supplier<Response> action) {
         Response response = action.get();
         if (response.getStatus() / 100 != 2) {
-            throw new NoSuccess(response);
+            throw new UnsuccessfulResponse(response);
         }
         StoredResponse answer =
                 new StoredResponse(
@@ -122,12 +122,12 @@ public class IdempotencyKeys {
     }
 
     /** Carries a response out of a transaction that must be rolled back. */
-    private static final class NoSuccess extends RuntimeException {
+    private static final class UnsuccessfulResponse extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Response response;
 
-        NoSuccess(Response response) {
+        UnsuccessfulResponse(Response response) {
             super("The response is not a success", null, false, false);
             this.response = response;
         }

@@ -29,7 +29,7 @@ public final class CallBatcher<Q, A> {
     private record Waiting<Q, A>(Q question, CompletableFuture<A> answer) {}
 
     /** Queues a lookup. The result completes when the call for its batch has ended. */
-    public CompletableFuture<A> ask(Q question) {
+    public CompletableFuture<A> submit(Q question) {
         Waiting<Q, A> mine = new Waiting<>(question, new CompletableFuture<>());
         synchronized (this) {
             waiting.add(mine);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.telemetry.Tracing;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -81,7 +81,7 @@ class EventDispatcherTest {
                 null,
                 new SimpleMeterRegistry(),
                 Tracing.off(),
-                new Activity(() -> Duration.ZERO),
+                new InstanceActivity(() -> Duration.ZERO),
                 "trial-service");
     }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.rechain.dao.devstack.backing.BackingServices;
 import com.rechain.dao.devstack.backing.Database;
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.storage.replica.monitor.HeartbeatMonitor;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduler;
@@ -37,7 +37,7 @@ class ScheduledWorkIT {
     BackingServices backing;
     @Inject Scheduler scheduler;
     @Inject ScheduledWork work;
-    @Inject Activity activity;
+    @Inject InstanceActivity activity;
     @Inject HeartbeatMonitor monitor;
 
     @ConfigProperty(name = "quarkus.scheduler.start-mode")

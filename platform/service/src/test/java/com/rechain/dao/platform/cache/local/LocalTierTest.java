@@ -22,17 +22,17 @@ class LocalTierTest {
                         CacheSpec.<String, String>named("kept")
                                 .keyedBy("a name", text -> text)
                                 .holding("a text", 1)
-                                .living(Duration.ofMinutes(1))
+                                .expiringAfter(Duration.ofMinutes(1))
                                 .keptUnderLease()
-                                .upTo(1 << 20)
+                                .limitedToBytes(1 << 20)
                                 .taggedBy(List::of)
                                 .loadedBy((_, _) -> new Versioned<>(0, Optional.empty()))
                                 .build(),
                         new TagInvalidationTimes(),
                         completeSince::get);
         long longAgo = System.nanoTime() - Duration.ofMinutes(2).toNanos();
-        tier.keep("old", new CacheEntry<>(10, "old", 1, longAgo), tier.epoch());
-        tier.keep("new", new CacheEntry<>(10, "new", 1), tier.epoch());
+        tier.put("old", new CacheEntry<>(10, "old", 1, longAgo), tier.epoch());
+        tier.put("new", new CacheEntry<>(10, "new", 1), tier.epoch());
         assertThat(tier.find("old")).isNotNull();
 
         completeSince.set(10);
@@ -47,8 +47,8 @@ class LocalTierTest {
     void anEntryIsFoundUntilOneOfItsTagsIsInvalidated() {
         LocalTier<String, String> tier =
                 new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
-        tier.keep("a", entry(10), tier.epoch());
-        tier.keep("b", entry(10), tier.epoch());
+        tier.put("a", entry(10), tier.epoch());
+        tier.put("b", entry(10), tier.epoch());
 
         assertThat(invalidate(tier, "one:a", 20)).isOne();
         assertThat(tier.find("a")).isNull();
@@ -62,7 +62,7 @@ class LocalTierTest {
     void aNewerEntryOutlivesAnOlderInvalidation() {
         LocalTier<String, String> tier =
                 new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
-        tier.keep("a", entry(30), tier.epoch());
+        tier.put("a", entry(30), tier.epoch());
 
         assertThat(invalidate(tier, "one:a", 20)).isZero();
         assertThat(tier.find("a")).isNotNull();
@@ -74,13 +74,13 @@ class LocalTierTest {
                 new LocalTier<>(spec(1 << 20), stamps, () -> Long.MAX_VALUE);
         long before = tier.epoch();
         invalidate(tier, "all", 20);
-        tier.keep("a", entry(20), before);
+        tier.put("a", entry(20), before);
         assertThat(tier.find("a")).isNull();
 
-        tier.forget();
-        tier.keep("a", entry(30), before);
+        tier.clear();
+        tier.put("a", entry(30), before);
         assertThat(tier.find("a")).isNull();
-        tier.keep("a", entry(30), tier.epoch());
+        tier.put("a", entry(30), tier.epoch());
         assertThat(tier.find("a")).isNotNull();
     }
 
@@ -89,7 +89,7 @@ class LocalTierTest {
         LocalTier<String, String> tier =
                 new LocalTier<>(spec(100_000), stamps, () -> Long.MAX_VALUE);
         for (int i = 0; i < 1_000; i++) {
-            tier.keep("k" + i, new CacheEntry<>(10, "v", 1_000), tier.epoch());
+            tier.put("k" + i, new CacheEntry<>(10, "v", 1_000), tier.epoch());
         }
         tier.entries().cleanUp();
 
@@ -107,7 +107,7 @@ class LocalTierTest {
                         .start(() -> {
                             while (!over.get()) {
                                 long version = ThreadLocalRandom.current().nextLong(1, 5_000);
-                                tier.keep("a", entry(version), tier.epoch());
+                                tier.put("a", entry(version), tier.epoch());
                             }
                         });
         for (long version = 1; version < 5_000; version++) {
@@ -133,8 +133,8 @@ class LocalTierTest {
         return CacheSpec.<String, String>named("trial")
                 .keyedBy("a key", text -> text)
                 .holding("a value", 100)
-                .living(Duration.ofMinutes(1))
-                .upTo(bytes)
+                .expiringAfter(Duration.ofMinutes(1))
+                .limitedToBytes(bytes)
                 .taggedBy(key -> List.of("one:" + key, "all"))
                 .loadedBy((_, _) -> new Versioned<>(1, Optional.of("v")))
                 .build();

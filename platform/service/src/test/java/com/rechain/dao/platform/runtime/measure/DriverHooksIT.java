@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.rechain.dao.devstack.backing.Account;
 import com.rechain.dao.devstack.backing.BackingServices;
+import com.rechain.dao.devstack.backing.DatabaseAccount;
 import com.rechain.dao.devstack.backing.SchemaRole;
 import com.rechain.dao.services.Schema;
 import com.rechain.dao.test.backing.SharedBacking;
@@ -97,7 +97,7 @@ class DriverHooksIT {
 
     private static Connection connect(String database) throws SQLException {
         BackingServices backing = SharedBacking.get();
-        Account account = SchemaRole.READ.accountIn(Schema.VOTING, backing.secrets());
+        DatabaseAccount account = SchemaRole.READ.accountIn(Schema.VOTING, backing.secrets());
         Properties properties = new Properties();
         properties.setProperty("user", account.name());
         properties.setProperty("password", account.password());

@@ -96,18 +96,18 @@ class AnnouncementLeaseTest {
         beatAt(3);
         lease.recordHeartbeat("running", "voting");
         lease.recordHeartbeat("stranger", "media");
-        Receipts receipts = new Receipts(lease);
-        Receipts.Awaited inService = receipts.expect(Audience.SERVICE);
-        Receipts.Awaited everywhere = receipts.expect(Audience.PLATFORM);
+        AnnouncementAcks receipts = new AnnouncementAcks(lease);
+        AnnouncementAcks.PendingAnnouncement inService = receipts.expect(Audience.SERVICE);
+        AnnouncementAcks.PendingAnnouncement everywhere = receipts.expect(Audience.PLATFORM);
 
-        for (Receipts.Awaited one : List.of(inService, everywhere)) {
+        for (AnnouncementAcks.PendingAnnouncement one : List.of(inService, everywhere)) {
             receipts.received(one.number(), "running");
-            assertThat(one.heardByAll().getNow(false)).isFalse();
+            assertThat(one.acknowledgedByAll().getNow(false)).isFalse();
             receipts.received(one.number(), null);
         }
 
-        assertThat(inService.heardByAll()).isCompletedWithValue(true);
-        assertThat(everywhere.heardByAll().join()).isFalse();
+        assertThat(inService.acknowledgedByAll()).isCompletedWithValue(true);
+        assertThat(everywhere.acknowledgedByAll().join()).isFalse();
     }
 
     private void beatAt(int second) {

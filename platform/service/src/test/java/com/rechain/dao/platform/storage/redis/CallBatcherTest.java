@@ -20,9 +20,9 @@ class CallBatcherTest {
 
     @Test
     void questionsThatArriveDuringACallAreSentTogetherInTheNextOne() {
-        CompletableFuture<Integer> first = calls.ask(1);
-        CompletableFuture<Integer> second = calls.ask(2);
-        CompletableFuture<Integer> third = calls.ask(3);
+        CompletableFuture<Integer> first = calls.submit(1);
+        CompletableFuture<Integer> second = calls.submit(2);
+        CompletableFuture<Integer> third = calls.submit(3);
         assertThat(called).containsExactly(List.of(1));
 
         open.getFirst().complete(List.of(10));
@@ -32,14 +32,14 @@ class CallBatcherTest {
         open.getLast().complete(List.of(20, 30));
         assertThat(second).isCompletedWithValue(20);
         assertThat(third).isCompletedWithValue(30);
-        calls.ask(4);
+        calls.submit(4);
         assertThat(called).hasSize(3);
     }
 
     @Test
     void aGroupHasItsLimit() {
-        calls.ask(0);
-        IntStream.rangeClosed(1, 600).forEach(calls::ask);
+        calls.submit(0);
+        IntStream.rangeClosed(1, 600).forEach(calls::submit);
 
         open.getFirst().complete(List.of(0));
 
@@ -48,8 +48,8 @@ class CallBatcherTest {
 
     @Test
     void aCallThatFailsFailsItsOwnGroupOnly() {
-        CompletableFuture<Integer> first = calls.ask(1);
-        CompletableFuture<Integer> second = calls.ask(2);
+        CompletableFuture<Integer> first = calls.submit(1);
+        CompletableFuture<Integer> second = calls.submit(2);
 
         open.getFirst().completeExceptionally(new IllegalStateException("gone"));
         open.getLast().complete(List.of(20));
@@ -63,6 +63,7 @@ class CallBatcherTest {
         CallBatcher<Integer, Integer> atOnce =
                 new CallBatcher<>(CompletableFuture::completedFuture);
 
-        IntStream.range(0, 10_000).forEach(i -> assertThat(atOnce.ask(i)).isCompletedWithValue(i));
+        IntStream.range(0, 10_000)
+                .forEach(i -> assertThat(atOnce.submit(i)).isCompletedWithValue(i));
     }
 }

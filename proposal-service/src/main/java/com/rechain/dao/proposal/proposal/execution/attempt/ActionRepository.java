@@ -79,12 +79,14 @@ public class ActionRepository {
     }
 
     /** The actions of the proposal, in their order. */
-    public List<ActionRow> of(UUID proposalId) {
+    public List<ActionRow> list(UUID proposalId) {
         return query(FIND, ActionRepository::action, proposalId);
     }
 
     public Optional<ActionRow> firstUnfinished(UUID proposalId) {
-        return of(proposalId).stream().filter(row -> row.status() != ActionStatus.DONE).findFirst();
+        return list(proposalId).stream()
+                .filter(row -> row.status() != ActionStatus.DONE)
+                .findFirst();
     }
 
     /** All attempts of the proposal's actions, in their order. */

@@ -26,7 +26,7 @@ public class SignatureReads {
     }
 
     /** The signatures of a proposal, oldest first. */
-    List<SignatureView> of(UUID proposalId) {
+    List<SignatureView> list(UUID proposalId) {
         return reads.read(
                 connection -> Sql.of(READ).with(proposalId).list(connection, SignatureReads::view));
     }

@@ -72,7 +72,7 @@ public class SigningResource {
                                             implementation = SignatureView.class)))
     public Response signatures(@PathParam("id") UUID id) {
         return access.whenVisible(
-                id, caller.userId().orElse(null), _ -> Response.ok(reads.of(id)).build());
+                id, caller.userId().orElse(null), _ -> Response.ok(reads.list(id)).build());
     }
 
     @POST

@@ -57,7 +57,7 @@ public class SigningService {
 
     private LifecycleOutcome sign(
             Proposal proposal, UUID callerId, @Nullable SpaceRole role, Instant now) {
-        FrozenSettings terms = proposal.enactment().terms();
+        FrozenSettings terms = proposal.signingAndExecution().frozenSettings();
         if (proposal.status() != ProposalStatus.SIGNING || terms == null) {
             return ProposalTransitions.wrongState(proposal, now);
         }

@@ -115,7 +115,7 @@ public class StopService {
 
     /** The caller's strongest right to cancel the vote; null if there is none. */
     private static @Nullable Authority authority(Stop request, ProposalRow vote, VoteKind kind) {
-        if (request.mayVeto(vote.enactment().terms())) {
+        if (request.mayVeto(vote.signingAndExecution().frozenSettings())) {
             return Authority.VETO;
         }
         if (request.moderates()) {
@@ -138,7 +138,7 @@ public class StopService {
     }
 
     private static String vetoRoles(Proposal proposal) {
-        FrozenSettings terms = proposal.enactment().terms();
+        FrozenSettings terms = proposal.signingAndExecution().frozenSettings();
         return terms == null || terms.vetoRoles().isEmpty()
                 ? "none"
                 : SpaceRole.ascending().stream()
@@ -168,7 +168,7 @@ public class StopService {
     }
 
     private LifecycleOutcome veto(Proposal proposal, Stop request, Instant now) {
-        if (!request.mayVeto(proposal.enactment().terms())) {
+        if (!request.mayVeto(proposal.signingAndExecution().frozenSettings())) {
             return new LifecycleOutcome.NotAllowed(vetoForbiddenMessage(proposal));
         }
         ProposalState state = proposal.stateAt(now);

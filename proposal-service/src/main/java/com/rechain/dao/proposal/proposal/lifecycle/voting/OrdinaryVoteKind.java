@@ -80,7 +80,8 @@ class OrdinaryVoteKind implements VoteKind {
         proposals.persistAndFlush(next);
         next.publish(
                 runoff.rules(),
-                Objects.requireNonNull(first.enactment().terms(), "The proposal has no terms"),
+                Objects.requireNonNull(
+                        first.signingAndExecution().frozenSettings(), "The proposal has no terms"),
                 now,
                 now);
         proposals.index(next);

@@ -55,7 +55,7 @@ public class StartAnnouncer {
     @Transactional(Transactional.TxType.MANDATORY)
     public void announceIfDue(Proposal proposal, Instant now) {
         Instant opensAt = proposal.timeline().opensAt();
-        if (proposal.milestones().startedAt() == null
+        if (proposal.timestamps().startedAt() == null
                 && opensAt != null
                 && !now.isBefore(opensAt)
                 && opensAt.isBefore(proposal.timeline().endsAt())) {

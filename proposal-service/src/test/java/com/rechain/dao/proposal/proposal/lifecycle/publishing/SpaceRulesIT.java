@@ -71,7 +71,7 @@ class SpaceRulesIT {
         UUID author = space.aMember(1);
         UUID id = aDraft(space.id(), author);
         Instant since = Instant.now().plusSeconds(5).truncatedTo(ChronoUnit.MICROS);
-        space.weigh(author, since, BigInteger.TEN);
+        space.setWeight(author, since, BigInteger.TEN);
 
         clock.stopAt(since);
         publish(author, id).statusCode(403).body("weight", equalTo("1"));
@@ -96,9 +96,9 @@ class SpaceRulesIT {
         UUID author = space.aMember(1);
         UUID id = aDraft(space.id(), author);
 
-        users.goAway();
+        users.startOutage();
         publish(author, id).statusCode(503).body("code", equalTo("membership-unknown"));
-        users.comeBack();
+        users.clearFaults();
     }
 
     @Test

@@ -40,7 +40,8 @@ final class NodeErrors {
         if (code == 429 || RATE_LIMIT.matcher(words).find()) {
             return new NodeException(Failure.RATE_LIMITED, "limits the rate of calls");
         }
-        return lackOfBlock(words).orElseGet(() -> new NodeException("answered with error " + code));
+        return missingBlockError(words)
+                .orElseGet(() -> new NodeException("answered with error " + code));
     }
 
     /** Converts an HTTP status other than 200, and any error in the body, to an exception. */
@@ -55,7 +56,7 @@ final class NodeErrors {
             case 429 -> new NodeException(Failure.RATE_LIMITED, message);
             case 502, 503, 504 -> new NodeException(Failure.BUSY, message);
             // Other statuses may stand for a limit on the size of a request.
-            default -> lackOfBlock(words).orElseGet(() -> new NodeException(message));
+            default -> missingBlockError(words).orElseGet(() -> new NodeException(message));
         };
     }
 
@@ -64,7 +65,7 @@ final class NodeErrors {
         return new NodeException(Failure.UNREACHABLE, "has used up the quota of its plan");
     }
 
-    private static Optional<NodeException> lackOfBlock(String words) {
+    private static Optional<NodeException> missingBlockError(String words) {
         if (NO_STATE.matcher(words).find()) {
             return Optional.of(
                     NodeException.lackingBlock(

@@ -20,7 +20,7 @@ public final class Nodes implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int RETRIES_AT_RATE_LIMIT = 2;
-    private static final Duration CATCH_UP = Duration.ofMillis(200);
+    private static final Duration MISSING_BLOCK_PAUSE = Duration.ofMillis(200);
 
     /** Is notified of each call to a node. Nodes are numbered from 0. */
     @FunctionalInterface
@@ -91,11 +91,11 @@ public final class Nodes implements AutoCloseable {
         int waitsAtRateLimit = 0;
         while (true) {
             try {
-                return readInTurn(reader, method, params);
+                return readFromAnyNode(reader, method, params);
             } catch (NodeException e) {
                 if (e.lacksBlock() && !hasWaitedForBlock) {
                     hasWaitedForBlock = true;
-                    pauseAfter(e, CATCH_UP);
+                    pauseAfter(e, MISSING_BLOCK_PAUSE);
                 } else if (e.failure() == NodeException.Failure.RATE_LIMITED
                         && waitsAtRateLimit++ < RETRIES_AT_RATE_LIMIT) {
                     pauseAfter(e, pause);
@@ -115,7 +115,7 @@ public final class Nodes implements AutoCloseable {
         }
     }
 
-    private <T> T readInTurn(Function<JsonNode, T> reader, String method, Object... params) {
+    private <T> T readFromAnyNode(Function<JsonNode, T> reader, String method, Object... params) {
         List<String> reasons = new ArrayList<>();
         List<NodeException> failures = new ArrayList<>();
         int first = preferred;

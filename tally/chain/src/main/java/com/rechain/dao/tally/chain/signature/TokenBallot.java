@@ -17,22 +17,22 @@ import java.util.stream.Stream;
  */
 public final class TokenBallot {
 
-    private static final BallotType TYPE =
-            new BallotType(
+    private static final Eip712BallotType TYPE =
+            new Eip712BallotType(
                     "address voter,string proposal,string title,string choice,string reason,uint32 revision,string chainId,address token,string balancesAt,bytes32 contentHash");
 
     private final TypedBallot ballot;
     private final TokenRule rule;
     private final Instant startsAt;
-    private final List<String> wordings;
+    private final List<String> choiceTexts;
 
     public TokenBallot(TypedBallot ballot, TokenRule rule, Instant startsAt) {
         this(ballot, rule, startsAt, List.of(ballot.choice()));
     }
 
     private TokenBallot(
-            TypedBallot ballot, TokenRule rule, Instant startsAt, List<String> wordings) {
-        this.wordings = wordings;
+            TypedBallot ballot, TokenRule rule, Instant startsAt, List<String> choiceTexts) {
+        this.choiceTexts = choiceTexts;
         this.ballot = ballot;
         this.rule = rule;
         this.startsAt = startsAt;
@@ -60,7 +60,7 @@ public final class TokenBallot {
 
     /** One hash per accepted text of the choice. The text that the web app uses is first. */
     public Stream<byte[]> hashes() {
-        return wordings.stream().map(words -> TYPE.hash(message().put("choice", words)));
+        return choiceTexts.stream().map(words -> TYPE.hash(message().put("choice", words)));
     }
 
     /** The hash of {@link #typedData()}. */

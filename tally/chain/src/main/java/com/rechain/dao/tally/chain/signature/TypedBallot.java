@@ -27,8 +27,8 @@ public record TypedBallot(
         long revision,
         String contentHash) {
 
-    private static final BallotType TYPE =
-            new BallotType(
+    private static final Eip712BallotType TYPE =
+            new Eip712BallotType(
                     "address voter,string proposal,string title,string choice,string reason,uint32 revision,bytes32 contentHash");
     private static final List<String> CONTENT =
             List.of(

@@ -139,7 +139,7 @@ public final class HolderScanner {
         Set<Address> addresses = new HashSet<>();
         for (Log log : logs) {
             if (!log.topics().isEmpty() && log.topics().getFirst().equals(TRANSFER)) {
-                addresses.addAll(parties(log));
+                addresses.addAll(senderAndRecipient(log));
             }
         }
         addresses.remove(Address.ZERO);
@@ -147,7 +147,7 @@ public final class HolderScanner {
     }
 
     /** Returns sender and recipient. A fourth topic (amount or NFT id) is ignored. */
-    private List<Address> parties(Log transfer) {
+    private List<Address> senderAndRecipient(Log transfer) {
         List<String> topics = transfer.topics();
         try {
             if (topics.size() < 3 || topics.size() > 4) {

@@ -53,24 +53,24 @@ public record PublicData(
     public static PublicData check(Source source, LongConsumer progress) throws IOException {
         try (InputStream first = source.open();
                 InputStream second = source.open()) {
-            EventReader events = new EventReader(second);
-            EventReader.Event setup = events.take("Setup");
-            Election election = Election.parse(setup.named("election"));
-            Trustees trustees = Trustees.check(setup.named("trustees"));
+            BeleniosEventReader events = new BeleniosEventReader(second);
+            BeleniosEventReader.Event setup = events.take("Setup");
+            Election election = Election.parse(setup.referencedFile("election"));
+            Trustees trustees = Trustees.check(setup.referencedFile("trustees"));
             BrokenException.unless(
                     trustees.key().equals(election.key()),
                     "the key of the election is not that of its trustees");
-            BallotBox box =
-                    new BallotBox(
+            EncryptedBallotBox box =
+                    new EncryptedBallotBox(
                             election,
-                            setup.named("credentials"),
-                            BallotBox.lastOf(new EventReader(first)));
-            box.fill(events, progress);
+                            setup.referencedFile("credentials"),
+                            EncryptedBallotBox.lastBallotHashes(new BeleniosEventReader(first)));
+            box.verifyAndAddBallots(events, progress);
             String tallyHash = checkTally(events, election, box.tally());
             return new PublicData(
                     election,
                     trustees,
-                    Sha256.hex(setup.named("trustees")),
+                    Sha256.hex(setup.referencedFile("trustees")),
                     box.counted(),
                     box.tally(),
                     tallyHash,
@@ -86,7 +86,7 @@ public record PublicData(
      */
     public Optional<SpaceTrustees> spaceTrustees(Source source) throws IOException {
         try (InputStream file = source.open()) {
-            String text = new EventReader(file).take("Setup").named("trustees");
+            String text = new BeleniosEventReader(file).take("Setup").referencedFile("trustees");
             BrokenException.unless(
                     Sha256.hex(text).equals(trusteesHash),
                     "the file has changed while it was read");
@@ -94,13 +94,14 @@ public record PublicData(
         }
     }
 
-    private static String checkTally(EventReader events, Election election, EncryptedTally tally)
+    private static String checkTally(
+            BeleniosEventReader events, Election election, EncryptedTally tally)
             throws IOException {
         events.take("EndBallots");
-        EventReader.Event event = events.take("EncryptedTally");
+        BeleniosEventReader.Event event = events.take("EncryptedTally");
         JsonNode size = Messages.parse(event.payload());
         BrokenException.unless(
-                event.named("encrypted_tally").equals(tally.text(election))
+                event.referencedFile("encrypted_tally").equals(tally.text(election))
                         && size.path("num_tallied").asLong(-1) == tally.cast().ballots()
                         && size.path("total_weight")
                                 .asText()
@@ -110,16 +111,19 @@ public record PublicData(
     }
 
     private static @Nullable List<BigInteger> checkResult(
-            EventReader events, Election election, Trustees trustees, EncryptedTally tally)
+            BeleniosEventReader events, Election election, Trustees trustees, EncryptedTally tally)
             throws IOException {
         Map<Integer, PartialDecryption> parts = new HashMap<>();
         while (events.isAt("PartialDecryption")) {
-            EventReader.Event event = events.take("PartialDecryption");
+            BeleniosEventReader.Event event = events.take("PartialDecryption");
             int owner = Messages.number(Messages.parse(event.payload()).path("owner"));
             parts.put(
                     owner,
                     PartialDecryption.check(
-                            election, tally, trustees.keyOf(owner), event.named("payload")));
+                            election,
+                            tally,
+                            trustees.keyOf(owner),
+                            event.referencedFile("payload")));
         }
         if (events.isAtEnd()) {
             return null;

@@ -21,7 +21,7 @@ public final class DiscreteLog {
 
     private final long most;
     private final long giantStep;
-    private final Walk down;
+    private final PointSequence down;
     private final LongAdder batches = new LongAdder();
 
     /** Prepares a search for totals whose sum is about {@code most}. */
@@ -41,7 +41,7 @@ public final class DiscreteLog {
         int babySteps = Math.clamp(best, 1, MOST_BABY_STEPS);
         int batch = Math.clamp((long) Math.sqrt(babySteps), 1, LARGEST_BATCH);
         table = new long[babySteps + babySteps / 2 + 1];
-        Walk up = new Walk(Point.BASE, batch);
+        PointSequence up = new PointSequence(Point.BASE, batch);
         Point start = Point.ZERO;
         for (int step = 0; step < babySteps; start = start.plus(up.stride())) {
             long[] keys = keys(up, start);
@@ -50,7 +50,7 @@ public final class DiscreteLog {
             }
         }
         giantStep = 2L * babySteps - 1;
-        down = new Walk(Point.of(BigInteger.valueOf(-giantStep)), batch);
+        down = new PointSequence(Point.of(BigInteger.valueOf(-giantStep)), batch);
     }
 
     public BigInteger of(Point total) {
@@ -72,7 +72,7 @@ public final class DiscreteLog {
         return batches.sum();
     }
 
-    private long[] keys(Walk walk, Point start) {
+    private long[] keys(PointSequence walk, Point start) {
         batches.increment();
         return walk.keysFrom(start);
     }

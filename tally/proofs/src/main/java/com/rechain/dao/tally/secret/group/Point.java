@@ -27,7 +27,7 @@ public final class Point {
     private @Nullable String text;
 
     /** Computed lazily. Racing threads may each compute their own. */
-    private @Nullable Powers powers;
+    private @Nullable PointMultiples powers;
 
     private Point(EdwardsPoint point, @Nullable String text) {
         this.point = point;
@@ -38,7 +38,7 @@ public final class Point {
     public static Point parse(String text) {
         Point read = parseChecked(text);
         EdwardsPoint timesOrder =
-                Powers.sum(List.of(new Powers.Term(read.powers(), Scalars.ORDER)));
+                PointMultiples.sum(List.of(new PointMultiples.Term(read.powers(), Scalars.ORDER)));
         BrokenException.unless(
                 write(read.point).equals(text) && write(timesOrder).equals(ZERO.toString()),
                 OUTSIDE);
@@ -92,12 +92,12 @@ public final class Point {
     }
 
     /** This point with a public factor, for {@link #sumOf}. */
-    Powers.Term term(BigInteger factor) {
-        return new Powers.Term(powers(), factor.mod(Scalars.ORDER));
+    PointMultiples.Term term(BigInteger factor) {
+        return new PointMultiples.Term(powers(), factor.mod(Scalars.ORDER));
     }
 
-    static Point sumOf(Powers.Term... terms) {
-        return new Point(Powers.sum(List.of(terms)), null);
+    static Point sumOf(PointMultiples.Term... terms) {
+        return new Point(PointMultiples.sum(List.of(terms)), null);
     }
 
     /** Like {@link #times} and three times as fast, for a point that is multiplied often. */
@@ -124,10 +124,10 @@ public final class Point {
         return toString().hashCode();
     }
 
-    private Powers powers() {
-        Powers made = powers;
+    private PointMultiples powers() {
+        PointMultiples made = powers;
         if (made == null) {
-            made = new Powers(point);
+            made = new PointMultiples(point);
             powers = made;
         }
         return made;

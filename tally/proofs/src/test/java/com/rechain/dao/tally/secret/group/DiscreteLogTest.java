@@ -47,7 +47,7 @@ class DiscreteLogTest {
     @Test
     void theKeysOfAWalkAreThoseOfTheLibrarysPoints() {
         Point step = Point.of(new BigInteger(250, random));
-        Walk walk = new Walk(step, 40);
+        PointSequence walk = new PointSequence(step, 40);
 
         for (Point start :
                 List.of(Point.ZERO, step, Point.ZERO.minus(step), times(random.nextLong()))) {

@@ -39,14 +39,14 @@ final class ArchiveContents {
 
     private static final Pattern NESTED =
             Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}[.]zip");
-    private static final Pattern OF_MEETING =
+    private static final Pattern MEETING_ONLY_FILES =
             Pattern.compile("(meeting|notes)[.]json|journal[.]jsonl|.*[.]zip");
-    private static final Pattern OF_BOTH =
+    private static final Pattern SHARED_FILES =
             Pattern.compile(
                     "(keys|checkpoint|consistency|entries|inclusion)[.]txt|records[.]jsonl|readme[.]html");
 
     /** Files that macOS and Windows add. */
-    private static final Pattern OF_SYSTEM =
+    private static final Pattern OS_METADATA_FILES =
             Pattern.compile("[.]_.*|[.]ds_store|thumbs[.]db|desktop[.]ini");
 
     private final Map<String, PublicData.Source> files = new HashMap<>();
@@ -104,8 +104,9 @@ final class ArchiveContents {
         Stream<String> misplaced =
                 files.keySet().stream()
                         .filter(name ->
-                                !OF_BOTH.matcher(name).matches()
-                                        && OF_MEETING.matcher(name).matches() != isOfMeeting());
+                                !SHARED_FILES.matcher(name).matches()
+                                        && MEETING_ONLY_FILES.matcher(name).matches()
+                                                != isOfMeeting());
         return has(ArchiveFile.VOTE) || isOfMeeting()
                 ? Stream.concat(others.stream(), misplaced).toList()
                 : List.of();
@@ -119,7 +120,7 @@ final class ArchiveContents {
                 throw new Archive.UnreadableException(
                         name, new IOException("there are two files of this name"));
             }
-        } else if (!name.isEmpty() && !OF_SYSTEM.matcher(name).matches()) {
+        } else if (!name.isEmpty() && !OS_METADATA_FILES.matcher(name).matches()) {
             others.add(path);
         }
         if (others.size() > MAX_FILES) {

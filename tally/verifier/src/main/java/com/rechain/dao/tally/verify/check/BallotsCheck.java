@@ -28,8 +28,8 @@ public final class BallotsCheck {
     private final ElectorateCheck electorate;
     private final Findings findings;
     private final Recount count;
-    private final PaperCheck paper;
-    private final HolderCheck holders;
+    private final TellerSheetCheck paper;
+    private final ProxyBallotCheck proxyBallots;
     private final String rulesHash;
 
     private final Map<UUID, Integer> revisions = new HashMap<>();
@@ -50,8 +50,9 @@ public final class BallotsCheck {
         this.electorate = electorate;
         this.findings = findings;
         count = new Recount(vote, secret, findings);
-        paper = Fields.ofRecords(() -> new PaperCheck(vote, records, findings));
-        holders = new HolderCheck(vote, electorate, records.revisions().holders, findings);
+        paper = Fields.ofRecords(() -> new TellerSheetCheck(vote, records, findings));
+        proxyBallots =
+                new ProxyBallotCheck(vote, electorate, records.revisions().holders, findings);
         rulesHash = vote.rules().hash();
     }
 
@@ -72,21 +73,21 @@ public final class BallotsCheck {
                             "Voter %s has two ballots.",
                             voterId);
                 });
-        holders.checkLabels(records);
+        proxyBallots.checkLabels(records);
         takenBack = electorate.takenBack(revisions.keySet());
         archive.eachLine(ArchiveFile.BALLOTS, line -> check(archive.json("ballot", line)));
-        records.setCastBy(holders.castBy());
-        paper.finish(voters(), holders.castBy().keySet())
+        records.setCastBy(proxyBallots.castBy());
+        paper.finish(voters(), proxyBallots.castBy().keySet())
                 .ifPresent(urn -> count.addUrn(urn, paper.cast()));
         if (archive.has(ArchiveFile.REPLACED)) {
             archive.eachLine(
                     ArchiveFile.REPLACED,
                     line ->
                             records.revisions()
-                                    .open(ReceiptFields.of(archive.json("receipt", line))));
+                                    .markShown(ReceiptFields.of(archive.json("receipt", line))));
         }
         if (vote.rules().isSecret()) {
-            records.revisions().requireAllOpened();
+            records.revisions().requireAllShown();
         }
         long unlabelled = records.revisions().finish(records.hasAllBallots());
         if (unlabelled > 0) {
@@ -104,7 +105,8 @@ public final class BallotsCheck {
     /** Decides the vote again, with the attendance if the vote belongs to a meeting. */
     public void recount(Optional<Present> attendance) {
         Eligibility eligible =
-                holders.addTo(
+                proxyBallots
+                        .addTo(
                                 electorate.eligible(
                                         revisions.keySet(), vote.rules().countsRepresented()))
                         .withWithdrawn(WithdrawalCheck.run(vote, records, findings));
@@ -169,7 +171,7 @@ public final class BallotsCheck {
                 "The ballot of %s has a wallet's signature, but the rules name no token.",
                 voterId);
         missing.remove(receipt.hash());
-        holders.add(receipt);
+        proxyBallots.add(receipt);
         checkRules(ballot);
         if (records.hasAllBallots() || entries.has(receipt.computedHash())) {
             checkEntry(ballot, receipt.computedHash());
@@ -189,7 +191,7 @@ public final class BallotsCheck {
                 "The ballot of %s was cast while the vote was not open.",
                 voterId);
         findings.require(
-                holders.isFirst(ballot) || vote.rules().changeOfVote() != ChangeOfVote.NONE,
+                proxyBallots.isFirst(ballot) || vote.rules().changeOfVote() != ChangeOfVote.NONE,
                 "The ballot of %s replaces another, which the rules forbid.",
                 voterId);
     }
@@ -200,7 +202,7 @@ public final class BallotsCheck {
                 number.isPresent(),
                 "The ballot of %s is not in the log: it was changed or added.",
                 ballot.voterId())) {
-            records.revisions().claim(number.getAsInt(), ballot);
+            records.revisions().checkCountedBallot(number.getAsInt(), ballot);
             findings.require(
                     records.isOpenAt(number.getAsInt()),
                     "The ballot of %s was logged while the vote was not open.",
@@ -230,7 +232,7 @@ public final class BallotsCheck {
                 weight);
         paper.add(
                 receipt.ballot(),
-                receipt.holderId() == null && holders.isFirst(receipt.ballot()),
+                receipt.holderId() == null && proxyBallots.isFirst(receipt.ballot()),
                 entries.numberOf(receipt.hash()),
                 weight);
         if (!paper.isInUrn(voterId)) {

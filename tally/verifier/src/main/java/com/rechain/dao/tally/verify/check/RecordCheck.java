@@ -25,7 +25,7 @@ public final class RecordCheck {
     private final ShownVote vote;
     private final Findings findings;
     private final Map<Kind, List<Logged>> byKind = new EnumMap<>(Kind.class);
-    private final RevisionCheck revisions;
+    private final BallotRevisionCheck revisions;
     private Map<UUID, UUID> castBy = Map.of();
     private boolean reliesOnFormat1;
 
@@ -39,7 +39,7 @@ public final class RecordCheck {
     private RecordCheck(ShownVote vote, VoteEntries entries, Findings findings) {
         this.vote = vote;
         this.findings = findings;
-        revisions = new RevisionCheck(entries, findings);
+        revisions = new BallotRevisionCheck(entries, findings);
     }
 
     public static RecordCheck run(
@@ -63,8 +63,8 @@ public final class RecordCheck {
         if (entries.count() > 0 && vote.hasResult()) {
             check.only(Kind.RESULT).ifPresent(check::checkResult);
         }
-        WordingCheck.run(vote, check, findings);
-        EndCheck.run(vote, check, findings);
+        VoteKindCheck.run(vote, check, findings);
+        VoteEndCheck.run(vote, check, findings);
         check.checkPage(archive);
         return check;
     }
@@ -109,7 +109,7 @@ public final class RecordCheck {
         return castBy;
     }
 
-    RevisionCheck revisions() {
+    BallotRevisionCheck revisions() {
         return revisions;
     }
 

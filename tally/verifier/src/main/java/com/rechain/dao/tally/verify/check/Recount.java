@@ -59,7 +59,7 @@ final class Recount {
                                 "The ballot of %s is not valid: %s", voterId, broken.message());
             }
         } else if (!count.isZero()) {
-            secret.claim(voterId, choice, weight);
+            secret.checkCountedBallot(voterId, choice, weight);
         }
     }
 

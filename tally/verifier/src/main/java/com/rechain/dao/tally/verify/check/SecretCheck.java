@@ -70,7 +70,7 @@ public final class SecretCheck {
     }
 
     /** Checks a counted ballot's credential and weight against its encrypted ballot. */
-    void claim(UUID voterId, JsonNode choice, BigInteger weight) {
+    void checkCountedBallot(UUID voterId, JsonNode choice, BigInteger weight) {
         PublicData.Counted counted = unclaimed.remove(choice.path(EncryptedChoice.FIELD).asText());
         if (data == null) {
             return;
@@ -93,7 +93,10 @@ public final class SecretCheck {
                 weight);
     }
 
-    /** Call it after all {@link #claim} calls. Returns the decrypted sums, if there are any. */
+    /**
+     * Call it after all {@link #checkCountedBallot} calls. Returns the decrypted sums, if there are
+     * any.
+     */
     Optional<Sums> finish() {
         findings.require(
                 unclaimed.isEmpty(),

@@ -61,7 +61,7 @@ final class JournalCheck {
     }
 
     void checkLines(Officers officers) {
-        new JournalAuthority(file, notices, officers, findings).check();
+        new JournalAuthorCheck(file, notices, officers, findings).check();
         findings.require(
                 !isPostal()
                         || file.entries().stream()
@@ -108,7 +108,7 @@ final class JournalCheck {
                 .of(vote.shown().id())
                 .ifPresent(statement ->
                         new OfficerShares(vote, statement, findings)
-                                .add(new DeskShares(vote, atStart, atEnd)));
+                                .add(new CheckInDeskShares(vote, atStart, atEnd)));
     }
 
     /** Returns the journal prefix that a record used, and checks that it omits no earlier line. */

@@ -12,7 +12,7 @@ import com.rechain.dao.tally.verify.check.Fields;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.check.ShownVote;
 import com.rechain.dao.tally.verify.check.VoteEntries;
-import com.rechain.dao.tally.verify.meeting.OrderCheck.Span;
+import com.rechain.dao.tally.verify.meeting.StepOrderCheck.VoteLogSpan;
 import com.rechain.dao.tally.verify.statement.Statements;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,12 +35,12 @@ public final class MeetingCheck {
     private final VoteChecks votes;
     private final Statements statements;
     private final Findings findings;
-    private final Map<UUID, Span> spans = new HashMap<>();
+    private final Map<UUID, VoteLogSpan> spans = new HashMap<>();
     private final Set<UUID> postalItemsVotedOn = new HashSet<>();
     private final Map<UUID, VoteEntries> entries = new LinkedHashMap<>();
-    private final Map<UUID, ItemCheck> items = new LinkedHashMap<>();
+    private final Map<UUID, AgendaItemCheck> items = new LinkedHashMap<>();
     private final Map<UUID, String> decidedTitles = new LinkedHashMap<>();
-    private final RegisterCheck register = new RegisterCheck();
+    private final ElectorateChangeCheck register = new ElectorateChangeCheck();
     private boolean isPostal;
 
     /** Runs all checks of one vote's archive. */
@@ -97,7 +97,7 @@ public final class MeetingCheck {
         boolean runsFromNoticeToMinutes =
                 !notices.isEmpty()
                         && notices.stream()
-                                .filter(notice -> !Notices.isCorrection(notice))
+                                .filter(notice -> !NoticeCorrections.isCorrection(notice))
                                 .toList()
                                 .equals(List.of(records.all().getFirst()))
                         && records.of(Kind.MINUTES).equals(List.of(records.all().getLast()))
@@ -109,7 +109,7 @@ public final class MeetingCheck {
             requireHashInMinutes(ArchiveFile.JOURNAL, records.all().getLast().path("journalHash"));
             requireHashInMinutes(ArchiveFile.NOTES, records.all().getLast().path("notesHash"));
             follow(records);
-            OrderCheck.run(records, spans, findings);
+            StepOrderCheck.run(records, spans, findings);
             checkPage(notices.getLast());
             findings.require(
                     entries.keySet().containsAll(archive.votes())
@@ -121,8 +121,8 @@ public final class MeetingCheck {
 
     private void follow(LoggedRecords records) {
         JsonNode notice = records.all().getFirst();
-        TermsCheck terms = new TermsCheck(notice, statements, findings);
-        terms.describe(meetingId);
+        NoticeTermsCheck terms = new NoticeTermsCheck(notice, statements, findings);
+        terms.printTerms(meetingId);
         isPostal = JournalCheck.isPostal(notice);
         resetAgenda(notice);
         Officers officers = Officers.of(records, findings);
@@ -132,11 +132,11 @@ public final class MeetingCheck {
         for (JsonNode record : records.all()) {
             if (LoggedRecords.is(record, Kind.OFFICERS)) {
                 officers = officers.from(record);
-            } else if (Notices.isCorrection(record)) {
-                Notices.check(notice, record, findings);
+            } else if (NoticeCorrections.isCorrection(record)) {
+                NoticeCorrections.check(notice, record, findings);
                 notice = record;
-                TermsCheck corrected = new TermsCheck(notice, statements, findings);
-                corrected.describe(meetingId);
+                NoticeTermsCheck corrected = new NoticeTermsCheck(notice, statements, findings);
+                corrected.printTerms(meetingId);
                 if (!journal.isPostal()) {
                     terms = corrected;
                     resetAgenda(notice);
@@ -153,7 +153,7 @@ public final class MeetingCheck {
                 }
             }
         }
-        items.values().forEach(ItemCheck::finish);
+        items.values().forEach(AgendaItemCheck::finish);
         if (decidedTitles.isEmpty()) {
             findings.caveat("No vote of this meeting has a result.");
         }
@@ -164,14 +164,17 @@ public final class MeetingCheck {
         items.clear();
         for (JsonNode item : notice.path("items")) {
             findings.require(
-                    items.put(Fields.id(item, "itemId"), new ItemCheck(item, statements, findings))
+                    items.put(
+                                    Fields.id(item, "itemId"),
+                                    new AgendaItemCheck(item, statements, findings))
                             == null,
                     "The notice has an item twice.");
         }
     }
 
-    private void follow(JsonNode opened, MeetingVote vote, TermsCheck terms, JournalCheck journal) {
-        ItemCheck item = itemOf(opened);
+    private void follow(
+            JsonNode opened, MeetingVote vote, NoticeTermsCheck terms, JournalCheck journal) {
+        AgendaItemCheck item = itemOf(opened);
         if (journal.isPostal() && postalItemsVotedOn.add(Fields.id(opened, "itemId"))) {
             terms.checkPostalWindow(vote);
         }
@@ -198,7 +201,7 @@ public final class MeetingCheck {
 
     private Optional<MeetingVote> check(Archive nested, UUID voteId) {
         if (!nested.has(ArchiveFile.VOTE)) {
-            CanceledVote.check(nested, voteId, meetingId, entriesOf(nested, voteId), findings)
+            CanceledVoteCheck.check(nested, voteId, meetingId, entriesOf(nested, voteId), findings)
                     .ifPresent(span -> spans.put(voteId, span));
             return Optional.empty();
         }
@@ -214,8 +217,8 @@ public final class MeetingCheck {
         findings.require(
                 vote.isPresent() && shown.id().equals(voteId) && shown.hasResult(),
                 "This is no decided vote of this meeting.");
-        vote.ifPresent(
-                found -> spans.put(voteId, Span.of(found, entriesOf(nested, voteId), isPostal)));
+        vote.ifPresent(found ->
+                spans.put(voteId, VoteLogSpan.of(found, entriesOf(nested, voteId), isPostal)));
         return vote;
     }
 
@@ -243,9 +246,9 @@ public final class MeetingCheck {
                 id, _ -> VoteEntries.check(source, id, checkpoint, findings));
     }
 
-    private ItemCheck itemOf(JsonNode record) {
+    private AgendaItemCheck itemOf(JsonNode record) {
         return items.computeIfAbsent(
                 Fields.id(record, "itemId"),
-                _ -> new ItemCheck(MissingNode.getInstance(), statements, findings));
+                _ -> new AgendaItemCheck(MissingNode.getInstance(), statements, findings));
     }
 }

@@ -24,7 +24,7 @@ public final class OfficerShares {
     private final MeetingVote vote;
     private final Statement statement;
     private final Findings findings;
-    private final Members members;
+    private final VoteMemberGroups members;
     private final Set<UUID> onPaper;
     private final Set<UUID> online;
     private final Set<UUID> removedFromSheet;
@@ -34,7 +34,7 @@ public final class OfficerShares {
         this.vote = vote;
         this.statement = statement;
         this.findings = findings;
-        members = new Members(vote);
+        members = new VoteMemberGroups(vote);
         onPaper = members.withGivers(vote.ids(Kind.PAPER, "voters"));
         online = new HashSet<>(vote.voters());
         vote.ids(Kind.PAPER, "voters").forEach(online::remove);
@@ -50,9 +50,9 @@ public final class OfficerShares {
         finish(Set.of(), Set.of());
     }
 
-    void add(DeskShares desk) {
-        addBallots(desk.ofOwnEntries(online));
-        finish(desk.addTo(statement, findings), desk.ofExcludedHolders());
+    void add(CheckInDeskShares desk) {
+        addBallots(desk.membersWithOwnEntries(online));
+        finish(desk.addTo(statement, findings), desk.giversOfExcludedHolders());
     }
 
     private void addBallots(Set<UUID> ownEntries) {

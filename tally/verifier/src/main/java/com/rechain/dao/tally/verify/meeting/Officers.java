@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * included, because the log does not show whether they were appointed before or after an action
  * within a vote.
  *
- * @param named the log records that name officers, beginning with the current one
+ * @param appointments the log records that name officers, beginning with the current one
  */
-record Officers(List<JsonNode> named) {
+record Officers(List<JsonNode> appointments) {
 
     static Officers of(LoggedRecords records, Findings findings) {
         List<JsonNode> named = records.of(Kind.OFFICERS);
@@ -35,22 +35,23 @@ record Officers(List<JsonNode> named) {
 
     /** Returns the officers from this record onwards, without those that it replaced. */
     Officers from(JsonNode change) {
-        return new Officers(named.subList(named.indexOf(change), named.size()));
+        return new Officers(
+                appointments.subList(appointments.indexOf(change), appointments.size()));
     }
 
     boolean include(@Nullable UUID id) {
-        return id != null && named.stream().anyMatch(one -> names(one, id.toString()));
+        return id != null && appointments.stream().anyMatch(one -> names(one, id.toString()));
     }
 
     boolean isByCurrentChair(JsonNode record) {
-        return !named.isEmpty() && isByChair(record, named.getFirst());
+        return !appointments.isEmpty() && isByChair(record, appointments.getFirst());
     }
 
     /** Checks that a chair moved the vote's end, and that officers handled its paper ballots. */
     void check(MeetingVote vote, Findings findings) {
         for (Logged move : vote.records().all(Kind.END_MOVED)) {
             findings.require(
-                    named.stream().anyMatch(one -> isByChair(move.fields(), one)),
+                    appointments.stream().anyMatch(one -> isByChair(move.fields(), one)),
                     "The end was not moved by a chair.");
         }
         findings.require(

@@ -33,7 +33,7 @@ final class Csv {
     private Csv() {}
 
     /** A row that is not empty. */
-    record Row(int line, List<String> cells, boolean isOpen) {
+    record Row(int line, List<String> cells, boolean hasUnclosedQuote) {
         String cell(int column) {
             return column >= 0 && column < cells.size() ? cells.get(column) : "";
         }

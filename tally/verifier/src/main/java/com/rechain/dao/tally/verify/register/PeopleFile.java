@@ -1,6 +1,6 @@
 package com.rechain.dao.tally.verify.register;
 
-import com.rechain.dao.tally.verify.register.Header.Column;
+import com.rechain.dao.tally.verify.register.CsvHeaderRow.Column;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -51,12 +51,12 @@ final class PeopleFile {
                     "This is a workbook or another packed file. Save the sheet as CSV.");
         }
         String text = Csv.decode(file);
-        Header header = null;
+        CsvHeaderRow header = null;
         char separator = ',';
         for (char tried : Csv.SEPARATORS.toCharArray()) {
             for (Csv.Row row : Csv.rows(text, tried, HEADER_WITHIN_ROWS)) {
-                if (new Header(row).score() > (header == null ? 0 : header.score())) {
-                    header = new Header(row);
+                if (new CsvHeaderRow(row).score() > (header == null ? 0 : header.score())) {
+                    header = new CsvHeaderRow(row);
                     separator = tried;
                 }
             }
@@ -68,7 +68,7 @@ final class PeopleFile {
         return people(header, Csv.rows(text, separator, Integer.MAX_VALUE), withWeights);
     }
 
-    private static List<Person> people(Header header, List<Csv.Row> all, boolean withWeights)
+    private static List<Person> people(CsvHeaderRow header, List<Csv.Row> all, boolean withWeights)
             throws RegisterException {
         List<Integer> ids = List.of(header.find(Column.ID), header.find(Column.WALLET));
         int first = header.find(Column.FIRST_NAME);
@@ -100,7 +100,7 @@ final class PeopleFile {
                             null);
             boolean isTotal =
                     row.equals(all.getLast())
-                            && TOTALS.contains(Header.key(String.join("", row.cells())));
+                            && TOTALS.contains(CsvHeaderRow.key(String.join("", row.cells())));
             if (!isTotal && person.label().isEmpty()) {
                 throw new RegisterException(
                         "Line %d names no person. Add the name, or delete the line."
@@ -115,11 +115,11 @@ final class PeopleFile {
             throw new RegisterException("It lists no people.");
         }
         int weight = withWeights ? header.find(Column.WEIGHT) : -1;
-        return weight < 0 ? people : weighed(people, Amounts.of(rows, weight));
+        return weight < 0 ? people : weighed(people, CsvWeights.parseColumn(rows, weight));
     }
 
-    private static void requireShape(Csv.Row row, Header header) throws RegisterException {
-        if (row.isOpen()
+    private static void requireShape(Csv.Row row, CsvHeaderRow header) throws RegisterException {
+        if (row.hasUnclosedQuote()
                 || row.cells().stream()
                         .skip(header.row().cells().size())
                         .anyMatch(cell -> !cell.isEmpty())) {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rechain.dao.tally.verify.check.Archive;
 import com.rechain.dao.tally.verify.check.Findings;
-import com.rechain.dao.tally.verify.register.Comparison.Difference;
-import com.rechain.dao.tally.verify.register.Roll.Voter;
+import com.rechain.dao.tally.verify.register.RegisterMatching.Difference;
+import com.rechain.dao.tally.verify.register.VoterRoll.Voter;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -55,8 +55,8 @@ public final class RegisterCheck {
     /** Call it only for an archive without discrepancies. */
     public void run(Archive archive, NameSource platform, Findings findings)
             throws RegisterException, InterruptedException {
-        List<Roll> rolls = Roll.allOf(archive);
-        for (Roll roll : rolls) {
+        List<VoterRoll> rolls = VoterRoll.allOf(archive);
+        for (VoterRoll roll : rolls) {
             platform.of(roll.voteId())
                     .forEach(
                             (id, name) -> names.putIfAbsent(id, new Person(0, id, name, "", null)));
@@ -75,7 +75,7 @@ public final class RegisterCheck {
         }
     }
 
-    private void compare(List<Roll> rolls, Findings findings) throws RegisterException {
+    private void compare(List<VoterRoll> rolls, Findings findings) throws RegisterException {
         if (rolls.isEmpty()) {
             findings.caveat("No vote has a result, so the register was not compared.");
             return;
@@ -88,8 +88,8 @@ public final class RegisterCheck {
             findings.caveat("The register has no column 'weight', so weights were not compared.");
         }
         int differing = 0;
-        for (Roll roll : rolls) {
-            List<Difference> differences = Comparison.of(register, roll, names);
+        for (VoterRoll roll : rolls) {
+            List<Difference> differences = RegisterMatching.of(register, roll, names);
             findings.note(
                     "Register and voters of \"%s\": %s%s",
                     roll.title(),
@@ -132,17 +132,17 @@ public final class RegisterCheck {
                 : "WEIGHT   %s: the vote has %s".formatted(inRegister, inVote);
     }
 
-    private void write(List<Roll> rolls, Path file) throws RegisterException {
+    private void write(List<VoterRoll> rolls, Path file) throws RegisterException {
         try (Writer out = Files.newBufferedWriter(file, UTF_8)) {
             out.write("\uFEFF" + Csv.line("vote", "voterId", "name", "weight", "status"));
-            for (Roll roll : rolls) {
+            for (VoterRoll roll : rolls) {
                 for (Voter voter : roll.voters()) {
                     out.write(
                             Csv.line(
                                     roll.title(),
                                     voter.id(),
                                     nameOf(voter),
-                                    Amounts.write(voter.weight()),
+                                    CsvWeights.write(voter.weight()),
                                     voter.status().text()));
                 }
             }

@@ -32,7 +32,7 @@ public record Margin(boolean isKnown, @Nullable BigInteger weight, @Nullable Big
     private static final Margin UNKNOWN = new Margin(false, null, null);
 
     public static Margin of(JsonNode certified, Rules rules) {
-        JsonNode result = ElectionBars.addTo(certified, rules);
+        JsonNode result = ElectionThresholds.addTo(certified, rules);
         List<BigInteger> weights = new ArrayList<>();
         if (!result.path("outcome").asText().equals("NO_QUORUM")) {
             Optional<List<BigInteger>> ofCount = ofCount(result, rules);

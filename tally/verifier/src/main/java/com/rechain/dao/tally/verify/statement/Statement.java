@@ -21,7 +21,7 @@ public final class Statement {
     private final int number;
     private final ShownVote vote;
     private final JsonNode result;
-    private final CountRows count;
+    private final ResultTextRows count;
     private final Map<String, String> rows = new LinkedHashMap<>();
     private final Set<Remark> remarks = EnumSet.noneOf(Remark.class);
     private final Margin margin;
@@ -34,8 +34,10 @@ public final class Statement {
         this.vote = vote;
         result = Fields.json(vote.document());
         count =
-                new CountRows(
-                        ElectionBars.addTo(result, vote.rules()), vote.rules(), weightDecimals);
+                new ResultTextRows(
+                        ElectionThresholds.addTo(result, vote.rules()),
+                        vote.rules(),
+                        weightDecimals);
         margin = Margin.of(result, vote.rules()).withEncrypted(ballots() - onPaper, vote.rules());
         rows.putAll(count.rows(margin));
         if (hasFixedAmount()) {

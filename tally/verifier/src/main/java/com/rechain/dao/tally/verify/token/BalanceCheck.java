@@ -9,7 +9,7 @@ import com.rechain.dao.tally.chain.token.Holding;
 import com.rechain.dao.tally.rules.TokenRule;
 import com.rechain.dao.tally.verify.check.Findings;
 import com.rechain.dao.tally.verify.statement.Share;
-import com.rechain.dao.tally.verify.token.HoldersCheck.Holder;
+import com.rechain.dao.tally.verify.token.TokenHoldersCheck.Holder;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.HashSet;

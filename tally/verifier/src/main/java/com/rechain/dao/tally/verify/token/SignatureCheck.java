@@ -76,10 +76,10 @@ final class SignatureCheck {
 
     private final ShownVote vote;
     private final String contentHash;
-    private final Map<UUID, HoldersCheck.Holder> holders;
+    private final Map<UUID, TokenHoldersCheck.Holder> holders;
     private final Findings findings;
-    private final List<Signed> ofKeys = new ArrayList<>();
-    private final List<ContractBallot> ofContracts = new ArrayList<>();
+    private final List<Signed> keyBallots = new ArrayList<>();
+    private final List<ContractBallot> contractBallots = new ArrayList<>();
     private final Map<UUID, Signing> signings = new ConcurrentHashMap<>();
 
     /** Most ballots of a vote have one type, so the type of the last one is tried first. */
@@ -88,7 +88,7 @@ final class SignatureCheck {
     SignatureCheck(
             ShownVote vote,
             String contentHash,
-            Map<UUID, HoldersCheck.Holder> holders,
+            Map<UUID, TokenHoldersCheck.Holder> holders,
             Findings findings) {
         this.vote = vote;
         this.contentHash = contentHash;
@@ -99,18 +99,18 @@ final class SignatureCheck {
     List<ContractBallot> run(Archive archive, Block frozenAt) {
         archive.eachLine(ArchiveFile.BALLOTS, line -> read(Fields.json(line)));
         recoverKeys();
-        ofContracts.forEach(ballot ->
+        contractBallots.forEach(ballot ->
                 findings.require(
                         ballot.block() >= frozenAt.number(),
                         "The ballot of %s was checked at block %d, before the block of the electorate.",
                         ballot.signed().voter(),
                         ballot.block()));
-        if (!ofContracts.isEmpty()) {
+        if (!contractBallots.isEmpty()) {
             findings.note(
                     "Ballots of contracts, whose signatures only a node can check: %,d.",
-                    ofContracts.size());
+                    contractBallots.size());
         }
-        return ofContracts;
+        return contractBallots;
     }
 
     /**
@@ -122,12 +122,12 @@ final class SignatureCheck {
     }
 
     private void read(JsonNode stored) {
-        HoldersCheck.Holder holder = holders.get(Fields.id(stored, "voterId"));
+        TokenHoldersCheck.Holder holder = holders.get(Fields.id(stored, "voterId"));
         // A ballot without a holder or a receipt is a discrepancy already.
         if (holder != null && stored.path("receipt").isObject()) {
             check(holder.address(), stored, ReceiptFields.of(stored.path("receipt")));
         }
-        if (ofKeys.size() == BATCH) {
+        if (keyBallots.size() == BATCH) {
             recoverKeys();
         }
     }
@@ -169,22 +169,22 @@ final class SignatureCheck {
                                 vote.rules().system(), receipt.choice(), vote.frame().choices());
         Signed signed = new Signed(Fields.id(stored, "voterId"), voter, withToken, signature);
         if (block == null) {
-            ofKeys.add(signed);
+            keyBallots.add(signed);
         } else {
-            ofContracts.add(new ContractBallot(signed, block));
+            contractBallots.add(new ContractBallot(signed, block));
             signings.put(signed.voterId(), Signing.CONTRACT_UNCHECKED);
         }
     }
 
     private void recoverKeys() {
-        ofKeys.parallelStream()
+        keyBallots.parallelStream()
                 .filter(one -> !confirmKey(one))
                 .toList()
                 .forEach(forged ->
                         findings.add(
                                 "The key of %s has not signed its ballot: it was forged, changed or replayed.",
                                 forged.voter()));
-        ofKeys.clear();
+        keyBallots.clear();
     }
 
     private boolean confirmKey(Signed signed) {

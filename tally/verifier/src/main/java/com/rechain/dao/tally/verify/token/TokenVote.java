@@ -35,7 +35,7 @@ public final class TokenVote {
     final TokenRule rule;
     final CertifiedResult frame;
     final Block block;
-    final List<HoldersCheck.Holder> holders;
+    final List<TokenHoldersCheck.Holder> holders;
     final List<SignatureCheck.ContractBallot> contractBallots;
 
     private final Map<UUID, Signing> signings;
@@ -47,7 +47,7 @@ public final class TokenVote {
             TokenRule rule,
             CertifiedResult frame,
             Block block,
-            List<HoldersCheck.Holder> holders,
+            List<TokenHoldersCheck.Holder> holders,
             List<SignatureCheck.ContractBallot> contractBallots,
             Map<UUID, Signing> signings) {
         this.signings = signings;
@@ -87,8 +87,8 @@ public final class TokenVote {
                         .asText()
                         .equals(Integer.toString(rule.weightDecimals())),
                 "The weights are shown with other decimals than the rules give them.");
-        Map<UUID, HoldersCheck.Holder> holders =
-                new HoldersCheck(rule, findings).run(archive, electorate.flows());
+        Map<UUID, TokenHoldersCheck.Holder> holders =
+                new TokenHoldersCheck(rule, findings).run(archive, electorate.flows());
         SignatureCheck signatures =
                 new SignatureCheck(vote, TypedBallot.contentHash(published), holders, findings);
         var contractBallots = signatures.run(archive, block);
@@ -106,7 +106,7 @@ public final class TokenVote {
     /** Adds the rows and caveats about wallet signatures and balances to the statement. */
     public void addTo(Statement statement, Archive archive, Findings findings) {
         this.statement = Optional.of(statement);
-        statement.addWallets(ofContracts(archive));
+        statement.addWallets(contractBallotWeights(archive));
         statement.addPlatform(Share.NONE, 0);
         statement.add(
                 "Decimals of a weight", rule.weightDecimals() + ". Balances are rounded down.");
@@ -130,7 +130,7 @@ public final class TokenVote {
     }
 
     /** The weights of the ballots that contracts have signed. */
-    private List<BigInteger> ofContracts(Archive archive) {
+    private List<BigInteger> contractBallotWeights(Archive archive) {
         List<BigInteger> weights = new ArrayList<>();
         if (!contractBallots.isEmpty()) {
             archive.eachLine(

@@ -54,23 +54,23 @@ class RegisterTest {
     @MethodSource
     void comparisons(JsonNode example) throws RegisterException {
         Map<String, Person> names = new HashMap<>();
-        List<Roll.Voter> voters = new ArrayList<>();
+        List<VoterRoll.Voter> voters = new ArrayList<>();
         for (JsonNode one : example.path("voters")) {
             String id = one.path("id").asText();
             names.put(
                     id,
                     new Person(0, id, one.path("name").asText(), one.path("email").asText(), null));
             voters.add(
-                    new Roll.Voter(
+                    new VoterRoll.Voter(
                             id,
                             one.path("wallet").asText(),
                             new BigDecimal(one.path("weight").asText()),
-                            Roll.Status.valueOf(
+                            VoterRoll.Status.valueOf(
                                     one.path("status").asText().toUpperCase(Locale.ROOT)),
                             one.path("isInvitee").asBoolean()));
         }
-        Roll roll =
-                new Roll(
+        VoterRoll roll =
+                new VoterRoll(
                         UUID.randomUUID(),
                         "",
                         Instant.EPOCH,
@@ -80,7 +80,7 @@ class RegisterTest {
                 PeopleFile.parse(
                         example.path("register").asText().getBytes(StandardCharsets.UTF_8), true);
 
-        assertThat(Comparison.of(register, roll, names))
+        assertThat(RegisterMatching.of(register, roll, names))
                 .map(one ->
                         (one.listed() == null ? "-" : one.listed().line())
                                 + " "

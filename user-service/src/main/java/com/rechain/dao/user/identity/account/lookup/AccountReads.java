@@ -26,7 +26,7 @@ public class AccountReads {
      * The account as its owner sees it; empty if it was closed. A caller with an access token has
      * an account, so a miss on the replica falls back to the primary.
      */
-    public Optional<AccountView> own(UUID id) {
+    public Optional<AccountView> findOwn(UUID id) {
         SqlFunction<Connection, Optional<AccountView>> find =
                 c -> Sql.of(BY_ID).with(id).first(c, AccountReads::view);
         return reads.read(find)
@@ -35,7 +35,7 @@ public class AccountReads {
     }
 
     /** The public profile. A closed account has a placeholder name and handle. */
-    public Optional<PublicAccountView> visible(UUID id) {
+    public Optional<PublicAccountView> findPublic(UUID id) {
         return reads.read(c -> Sql.of(BY_ID).with(id).first(c, AccountReads::publicView));
     }
 

@@ -2,10 +2,10 @@ package com.rechain.dao.user.identity.address.change;
 
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.identity.address.change.ChangeOutcome.Requested;
-import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyMails;
-import com.rechain.dao.user.identity.address.change.ChangeOutcome.TooManyPasswords;
-import com.rechain.dao.user.identity.address.change.ChangeOutcome.WrongPassword;
+import com.rechain.dao.user.identity.address.change.EmailChangeOutcome.Requested;
+import com.rechain.dao.user.identity.address.change.EmailChangeOutcome.TooManyMails;
+import com.rechain.dao.user.identity.address.change.EmailChangeOutcome.TooManyPasswords;
+import com.rechain.dao.user.identity.address.change.EmailChangeOutcome.WrongPassword;
 import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.login.throttle.MailThrottle;
@@ -34,10 +34,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class AddressResource {
-    private final AddressChanges changes;
+    private final EmailChangeService changes;
     private final CurrentCaller caller;
 
-    AddressResource(AddressChanges changes, CurrentCaller caller) {
+    AddressResource(EmailChangeService changes, CurrentCaller caller) {
         this.changes = changes;
         this.caller = caller;
     }

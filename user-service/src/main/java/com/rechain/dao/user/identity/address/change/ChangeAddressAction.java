@@ -1,9 +1,9 @@
 package com.rechain.dao.user.identity.address.change;
 
-import com.rechain.dao.user.identity.account.AddressOwnership;
-import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
+import com.rechain.dao.user.identity.account.EmailOwnership;
+import com.rechain.dao.user.identity.account.extension.MembershipsByEmail;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
-import com.rechain.dao.user.identity.address.AddressLinks;
+import com.rechain.dao.user.identity.address.EmailOwnershipLinks;
 import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.MailLinks;
@@ -13,7 +13,7 @@ import com.rechain.dao.user.identity.link.action.LinkOutcome;
 import com.rechain.dao.user.identity.link.action.LinkOutcome.Done;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.mail.Mails;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
+import com.rechain.dao.user.identity.notice.LinkPagePlaceholders;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
@@ -29,22 +29,22 @@ import java.util.UUID;
 public class ChangeAddressAction implements LinkAction {
     private static final Duration UNDO_WITHIN = Duration.ofDays(7);
 
-    private final AddressLinks addressLinks;
-    private final AddressOwnership addresses;
+    private final EmailOwnershipLinks addressLinks;
+    private final EmailOwnership addresses;
     private final MailLinks links;
     private final Mails mails;
-    private final AccountPlaceholders words;
+    private final LinkPagePlaceholders words;
     private final SecurityLog log;
-    private final ProvedAddresses provedAddresses;
+    private final MembershipsByEmail provedAddresses;
 
     ChangeAddressAction(
-            AddressLinks addressLinks,
-            AddressOwnership addresses,
+            EmailOwnershipLinks addressLinks,
+            EmailOwnership addresses,
             MailLinks links,
             Mails mails,
-            AccountPlaceholders words,
+            LinkPagePlaceholders words,
             SecurityLog log,
-            ProvedAddresses provedAddresses) {
+            MembershipsByEmail provedAddresses) {
         this.provedAddresses = provedAddresses;
         this.addressLinks = addressLinks;
         this.addresses = addresses;
@@ -89,7 +89,7 @@ public class ChangeAddressAction implements LinkAction {
         mails.requestNotice(MailNotice.ADDRESS_CHANGED, before, address.text(), Map.of());
         if (before.emailVerifiedAt() != null) {
             links.create(LinkKind.UNDO_ADDRESS_CHANGE, before, before.email(), UNDO_WITHIN);
-        } else if (AddressOwnership.isMailbox(before.email())) {
+        } else if (EmailOwnership.isMailbox(before.email())) {
             // No undo link: the unconfirmed old address may belong to another person.
             mails.requestNotice(MailNotice.ADDRESS_CHANGED, before, before.email(), Map.of());
         }

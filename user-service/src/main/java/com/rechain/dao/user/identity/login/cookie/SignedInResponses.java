@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.login.cookie;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.Problem;
-import com.rechain.dao.platform.storage.replica.freshness.OwnWrites;
+import com.rechain.dao.platform.storage.replica.freshness.CallerWriteTimes;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.session.OpenedSession;
 import com.rechain.dao.user.identity.session.SignInOutcome;
@@ -21,10 +21,13 @@ public class SignedInResponses {
     private final AccessTokens tokens;
     private final RefreshCookie cookie;
     private final KnownDevices devices;
-    private final OwnWrites writes;
+    private final CallerWriteTimes writes;
 
     SignedInResponses(
-            AccessTokens tokens, RefreshCookie cookie, KnownDevices devices, OwnWrites writes) {
+            AccessTokens tokens,
+            RefreshCookie cookie,
+            KnownDevices devices,
+            CallerWriteTimes writes) {
         this.tokens = tokens;
         this.cookie = cookie;
         this.devices = devices;

@@ -10,7 +10,7 @@ import com.rechain.dao.user.identity.link.action.LinkActions.OpenLink;
 import com.rechain.dao.user.identity.link.action.LinkAnswers;
 import com.rechain.dao.user.identity.link.action.SignInAction;
 import com.rechain.dao.user.identity.link.action.SignInAction.Proof;
-import com.rechain.dao.user.identity.login.SecondStep;
+import com.rechain.dao.user.identity.login.SecondFactorChallenges;
 import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle.Attempt;
@@ -38,7 +38,7 @@ class MailSignIns {
     private final SignInLinkAction signInLinks;
     private final MailLinks links;
     private final AccountService accounts;
-    private final SecondStep secondStep;
+    private final SecondFactorChallenges secondStep;
     private final SignIns signIns;
     private final LoginThrottle throttle;
     private final SecurityLog log;
@@ -49,7 +49,7 @@ class MailSignIns {
             SignInLinkAction signInLinks,
             MailLinks links,
             AccountService accounts,
-            SecondStep secondStep,
+            SecondFactorChallenges secondStep,
             SignIns signIns,
             LoginThrottle throttle,
             SecurityLog log,

@@ -12,7 +12,7 @@ import com.rechain.dao.user.identity.link.action.LinkField;
 import com.rechain.dao.user.identity.link.action.LinkOutcome;
 import com.rechain.dao.user.identity.link.action.SignInAction;
 import com.rechain.dao.user.identity.login.throttle.LoginConfig;
-import com.rechain.dao.user.identity.notice.AccountPlaceholders;
+import com.rechain.dao.user.identity.notice.LinkPagePlaceholders;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -33,14 +33,14 @@ class SignInLinkAction implements SignInAction {
 
     private final AccountService accounts;
     private final MailLinks links;
-    private final AccountPlaceholders words;
+    private final LinkPagePlaceholders words;
     private final LoginConfig config;
     private final InvitationResender invitations;
 
     SignInLinkAction(
             AccountService accounts,
             MailLinks links,
-            AccountPlaceholders words,
+            LinkPagePlaceholders words,
             LoginConfig config,
             InvitationResender invitations) {
         this.accounts = accounts;

@@ -85,7 +85,7 @@ public class PasswordConfirmation {
             throttle.recordSuccess(attempt);
             return new Right(stored);
         } catch (HashPoolFullException e) {
-            throttle.takeBack(attempt);
+            throttle.rollBack(attempt);
             throw e;
         }
     }

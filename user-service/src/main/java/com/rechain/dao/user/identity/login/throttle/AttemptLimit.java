@@ -18,7 +18,7 @@ record AttemptLimit(String key, int limit) {
     static Optional<Duration> delay(List<AttemptLimit> limits, List<AttemptCount> counts) {
         return IntStream.range(0, limits.size())
                 .filter(i -> counts.get(i).attempts() > limits.get(i).limit())
-                .mapToObj(i -> counts.get(i).left())
+                .mapToObj(i -> counts.get(i).untilWindowEnd())
                 .max(Comparator.naturalOrder());
     }
 }

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.login.throttle;
 
 import com.github.benmanes.caffeine.cache.Ticker;
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import com.rechain.dao.tally.json.Sha256;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,11 +18,11 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 @ApplicationScoped
 public class CostlyRequestThrottle {
-    private final SharedAttempts shared;
-    private final LocalAttempts local = new LocalAttempts(Ticker.systemTicker());
+    private final RedisAttemptCounter shared;
+    private final LocalAttemptCounter local = new LocalAttemptCounter(Ticker.systemTicker());
     private final LoginConfig config;
 
-    CostlyRequestThrottle(SharedAttempts shared, LoginConfig config) {
+    CostlyRequestThrottle(RedisAttemptCounter shared, LoginConfig config) {
         this.shared = shared;
         this.config = config;
     }
@@ -38,7 +38,7 @@ public class CostlyRequestThrottle {
      * per wallet, so an attacker cannot lock a wallet out.
      */
     public Optional<Duration> countContractSignIn(Client client) {
-        String clientHash = Sha256.hex(Networks.of(client.address()));
+        String clientHash = Sha256.hex(IpNetworks.of(client.address()));
         return countRequest(new AttemptLimit("contract-client:" + clientHash, config.perClient()));
     }
 
@@ -47,6 +47,8 @@ public class CostlyRequestThrottle {
                 shared.add(ThreadLocalRandom.current().nextLong(), List.of(limit), config.window())
                         .map(List::getFirst)
                         .orElseGet(() -> local.increment(limit.key(), config.window()));
-        return count.attempts() > limit.limit() ? Optional.of(count.left()) : Optional.empty();
+        return count.attempts() > limit.limit()
+                ? Optional.of(count.untilWindowEnd())
+                : Optional.empty();
     }
 }

@@ -5,7 +5,7 @@ import static com.rechain.dao.user.identity.login.throttle.AttemptLimit.hash;
 import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -24,11 +24,11 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class LoginThrottle {
-    private final SharedAttempts shared;
-    private final LocalAttempts local = new LocalAttempts(Ticker.systemTicker());
+    private final RedisAttemptCounter shared;
+    private final LocalAttemptCounter local = new LocalAttemptCounter(Ticker.systemTicker());
     private final LoginConfig config;
 
-    LoginThrottle(SharedAttempts shared, LoginConfig config) {
+    LoginThrottle(RedisAttemptCounter shared, LoginConfig config) {
         this.shared = shared;
         this.config = config;
     }
@@ -109,7 +109,7 @@ public class LoginThrottle {
     private Attempt attempt(Limits limits) {
         Attempt attempt = count(limits, config.window());
         if (attempt.delay().isPresent()) {
-            takeBack(attempt);
+            rollBack(attempt);
         }
         return attempt;
     }
@@ -144,7 +144,7 @@ public class LoginThrottle {
         local.delete(pair);
         local.delete(account);
         if (attempt.isCountedInProcess()) {
-            local.takeBack(client);
+            local.decrement(client);
         }
     }
 
@@ -157,10 +157,10 @@ public class LoginThrottle {
     }
 
     /** Rolls back an attempt whose password was not checked. */
-    public void takeBack(Attempt attempt) {
+    public void rollBack(Attempt attempt) {
         shared.delete(attempt.deletes(attempt.limits.keys()).toList());
         if (attempt.isCountedInProcess()) {
-            attempt.limits.keys().forEach(local::takeBack);
+            attempt.limits.keys().forEach(local::decrement);
         }
     }
 
@@ -174,7 +174,7 @@ public class LoginThrottle {
 
     private Limits limits(EmailAddress email, Client client) {
         String account = hash(email.mailbox());
-        String clientHash = hash(Networks.of(client.address()));
+        String clientHash = hash(IpNetworks.of(client.address()));
         return new Limits(
                 new AttemptLimit(
                         "pair:" + account + ":" + clientHash, config.perAccountAndClient()),

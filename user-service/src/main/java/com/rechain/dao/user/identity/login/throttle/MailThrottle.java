@@ -5,7 +5,7 @@ import static com.rechain.dao.user.identity.login.throttle.AttemptLimit.hash;
 import com.github.benmanes.caffeine.cache.Ticker;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.platform.request.Networks;
+import com.rechain.dao.platform.request.IpNetworks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,11 +22,11 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 @ApplicationScoped
 public class MailThrottle {
-    private final SharedAttempts shared;
-    private final LocalAttempts local = new LocalAttempts(Ticker.systemTicker());
+    private final RedisAttemptCounter shared;
+    private final LocalAttemptCounter local = new LocalAttemptCounter(Ticker.systemTicker());
     private final LoginConfig config;
 
-    MailThrottle(SharedAttempts shared, LoginConfig config) {
+    MailThrottle(RedisAttemptCounter shared, LoginConfig config) {
         this.shared = shared;
         this.config = config;
     }
@@ -37,7 +37,7 @@ public class MailThrottle {
      */
     public Optional<Duration> countMail(EmailAddress to, Client client) {
         String address = hash(to.mailbox());
-        String clientHash = hash(Networks.of(client.address()));
+        String clientHash = hash(IpNetworks.of(client.address()));
         return count(
                 List.of(
                         new AttemptLimit(
@@ -76,16 +76,16 @@ public class MailThrottle {
                                 .toList());
         Optional<Duration> delay = AttemptLimit.delay(limits, counts);
         if (delay.isPresent()) {
-            takeBack(attemptId, limits, inRedis.isEmpty());
+            rollBack(attemptId, limits, inRedis.isEmpty());
         }
         return delay;
     }
 
-    private void takeBack(long attemptId, List<AttemptLimit> limits, boolean inProcess) {
+    private void rollBack(long attemptId, List<AttemptLimit> limits, boolean inProcess) {
         List<String> keys = limits.stream().map(AttemptLimit::key).toList();
         shared.delete(keys.stream().map(key -> AttemptDelete.one(key, attemptId)).toList());
         if (inProcess) {
-            keys.forEach(local::takeBack);
+            keys.forEach(local::decrement);
         }
     }
 }

@@ -25,7 +25,7 @@ public class OidcCheck implements ProductionCheck {
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         flaws(config).forEach(flaw -> findings.add(Finding.stop(flaw)));
-        if (config.issuer().isPresent() && !ProviderAddress.isSafe(publicUrl)) {
+        if (config.issuer().isPresent() && !ProviderUrls.isSafe(publicUrl)) {
             findings.add(
                     Finding.warn(
                             "dao.public-url (DAO_PUBLIC_URL) must begin with https://, or the provider sends people"
@@ -41,7 +41,7 @@ public class OidcCheck implements ProductionCheck {
         }
         List<String> flaws = new ArrayList<>();
         String issuer = config.issuer().get();
-        if (!ISSUER.matcher(issuer).matches() || !ProviderAddress.isSafe(issuer)) {
+        if (!ISSUER.matcher(issuer).matches() || !ProviderUrls.isSafe(issuer)) {
             flaws.add(
                     "dao.oidc.issuer (DAO_OIDC_ISSUER) must be an address of at most 255 characters that begins with"
                             + " https://. Plain http:// is accepted on this machine only");

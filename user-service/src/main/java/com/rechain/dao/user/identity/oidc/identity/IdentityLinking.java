@@ -12,15 +12,15 @@ import com.rechain.dao.user.identity.login.password.PasswordConfirmation;
 import com.rechain.dao.user.identity.login.password.PasswordVerdict;
 import com.rechain.dao.user.identity.mail.MailNotice;
 import com.rechain.dao.user.identity.notice.AccountNotices;
-import com.rechain.dao.user.identity.oidc.identity.IdentityRows.Owned;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.BelongsToAnother;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Linked;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Throttled;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.TooMany;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Unproved;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.WrongPassword;
+import com.rechain.dao.user.identity.oidc.identity.IdentityRows.OwnedIdentity;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.BelongsToAnother;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Linked;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Throttled;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.TooMany;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Unproved;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.WrongPassword;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProof;
-import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
+import com.rechain.dao.user.identity.oidc.proof.OidcAuthentication;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
 import com.rechain.dao.user.shared.security.SecurityLog;
 import com.rechain.dao.user.shared.web.Client;
@@ -38,7 +38,7 @@ public class IdentityLinking {
     private static final int MAX_IDENTITIES = 10;
 
     private final LinkedIdentities identities;
-    private final IdentityProofs proofs;
+    private final OidcAuthentication proofs;
     private final AccountService accounts;
     private final PasswordConfirmation passwords;
     private final SignInMethods methods;
@@ -47,7 +47,7 @@ public class IdentityLinking {
 
     IdentityLinking(
             LinkedIdentities identities,
-            IdentityProofs proofs,
+            OidcAuthentication proofs,
             AccountService accounts,
             PasswordConfirmation passwords,
             SignInMethods methods,
@@ -73,7 +73,7 @@ public class IdentityLinking {
      *
      * @param ticket the value of the browser's sign-in cookie
      */
-    public LinkOutcome link(
+    public LinkIdentityOutcome link(
             Caller caller, LinkIdentityRequest request, String ticket, Client client) {
         return switch (passwords.check(caller, request.currentPassword(), client)) {
             case PasswordVerdict.Right _ ->
@@ -83,7 +83,7 @@ public class IdentityLinking {
         };
     }
 
-    private LinkOutcome link(UUID accountId, IdentityProof proof) {
+    private LinkIdentityOutcome link(UUID accountId, IdentityProof proof) {
         return switch (proof) {
             case IdentityProof.Proved(ProviderClaims claims) ->
                     QuarkusTransaction.requiringNew().call(() -> add(accountId, claims));
@@ -91,7 +91,7 @@ public class IdentityLinking {
         };
     }
 
-    private LinkOutcome add(UUID accountId, ProviderClaims claims) {
+    private LinkIdentityOutcome add(UUID accountId, ProviderClaims claims) {
         // An account that is being closed must not get an identity.
         if (!accounts.lockExclusivelyIfActive(accountId)) {
             return new WrongPassword();
@@ -100,7 +100,7 @@ public class IdentityLinking {
         if (before.size() >= MAX_IDENTITIES) {
             return new TooMany(MAX_IDENTITIES);
         }
-        Owned owned = identities.add(accountId, claims);
+        OwnedIdentity owned = identities.add(accountId, claims);
         if (!owned.accountId().equals(accountId)) {
             return new BelongsToAnother();
         }

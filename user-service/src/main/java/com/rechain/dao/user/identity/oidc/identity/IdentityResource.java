@@ -11,13 +11,13 @@ import com.rechain.dao.user.identity.credential.method.RemovalOutcome.LastMethod
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Removed;
 import com.rechain.dao.user.identity.credential.method.RemovalOutcome.Unknown;
 import com.rechain.dao.user.identity.login.throttle.LoginThrottle;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.BelongsToAnother;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Linked;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Throttled;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.TooMany;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.Unproved;
-import com.rechain.dao.user.identity.oidc.identity.LinkOutcome.WrongPassword;
-import com.rechain.dao.user.identity.oidc.proof.SignInCookie;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.BelongsToAnother;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Linked;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Throttled;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.TooMany;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.Unproved;
+import com.rechain.dao.user.identity.oidc.identity.LinkIdentityOutcome.WrongPassword;
+import com.rechain.dao.user.identity.oidc.proof.OidcSignInCookie;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
 import io.quarkus.security.Authenticated;
@@ -50,10 +50,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @RunOnVirtualThread
 public class IdentityResource {
     private final IdentityLinking linking;
-    private final SignInCookie cookie;
+    private final OidcSignInCookie cookie;
     private final CurrentCaller caller;
 
-    IdentityResource(IdentityLinking linking, SignInCookie cookie, CurrentCaller caller) {
+    IdentityResource(IdentityLinking linking, OidcSignInCookie cookie, CurrentCaller caller) {
         this.linking = linking;
         this.cookie = cookie;
         this.caller = caller;

@@ -26,7 +26,7 @@ class IdentityRows {
         this.primary = primary;
     }
 
-    record Owned(UUID accountId, IdentityView identity) {}
+    record OwnedIdentity(UUID accountId, IdentityView identity) {}
 
     /**
      * Stores an identity; returns false if it belongs to an account already.
@@ -43,11 +43,15 @@ class IdentityRows {
                 == 1;
     }
 
-    Optional<Owned> find(ProviderClaims claims) {
+    Optional<OwnedIdentity> find(ProviderClaims claims) {
         return primary.call(c ->
                 Sql.of("SELECT * FROM linked_identity WHERE issuer = ? AND subject = ?")
                         .with(claims.issuer(), claims.subject())
-                        .first(c, row -> new Owned(Columns.id(row, "account_id"), view(row))));
+                        .first(
+                                c,
+                                row ->
+                                        new OwnedIdentity(
+                                                Columns.id(row, "account_id"), view(row))));
     }
 
     List<IdentityView> list(UUID accountId) {

@@ -6,7 +6,7 @@ import com.rechain.dao.user.identity.account.extension.AccountMergeStep;
 import com.rechain.dao.user.identity.credential.method.SignInMethod;
 import com.rechain.dao.user.identity.oidc.config.OidcConfig;
 import com.rechain.dao.user.identity.oidc.config.ProviderSettings;
-import com.rechain.dao.user.identity.oidc.identity.IdentityRows.Owned;
+import com.rechain.dao.user.identity.oidc.identity.IdentityRows.OwnedIdentity;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -33,9 +33,9 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
     /** Records a sign-in with the identity, and returns its account id; empty if unknown. */
     @Transactional(TxType.MANDATORY)
     public Optional<UUID> signIn(ProviderClaims claims) {
-        Optional<Owned> known = rows.find(claims);
+        Optional<OwnedIdentity> known = rows.find(claims);
         known.ifPresent(owned -> rows.markUsed(owned.identity().id(), clock.instant()));
-        return known.map(Owned::accountId);
+        return known.map(OwnedIdentity::accountId);
     }
 
     /**
@@ -55,12 +55,12 @@ public class LinkedIdentities implements AccountClosingStep, AccountMergeStep, S
      * account that the identity belongs to, which may be another one.
      */
     @Transactional(TxType.MANDATORY)
-    Owned add(UUID accountId, ProviderClaims claims) {
+    OwnedIdentity add(UUID accountId, ProviderClaims claims) {
         IdentityView identity =
                 new IdentityView(
                         Ids.next(), claims.issuer(), claims.label(), clock.instant(), null);
         return rows.insert(accountId, identity, claims.subject(), false)
-                ? new Owned(accountId, identity)
+                ? new OwnedIdentity(accountId, identity)
                 : rows.find(claims).orElseThrow();
     }
 

@@ -1,6 +1,6 @@
 /**
  * Authenticates users at the OpenID Connect provider. {@link
- * com.rechain.dao.user.identity.oidc.proof.IdentityProofs} begins an attempt in a browser, and
+ * com.rechain.dao.user.identity.oidc.proof.OidcAuthentication} begins an attempt in a browser, and
  * finishes it with the code that the same browser returns. An attempt works once, on any instance.
  */
 @NullMarked

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.user.identity.oidc.config.OidcConfig;
 import com.rechain.dao.user.identity.oidc.config.ProviderSettings;
-import com.rechain.dao.user.identity.oidc.provider.ProviderAnswer.Proved;
-import com.rechain.dao.user.identity.oidc.provider.ProviderAnswer.Refused;
+import com.rechain.dao.user.identity.oidc.provider.CodeExchangeOutcome.Proved;
+import com.rechain.dao.user.identity.oidc.provider.CodeExchangeOutcome.Refused;
 import com.rechain.dao.user.identity.oidc.provider.ProviderHttp.Reply;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
@@ -86,7 +86,7 @@ public class IdentityProvider {
         parameters.put("nonce", attempt.nonce());
         parameters.put("code_challenge", attempt.challenge());
         parameters.put("code_challenge_method", "S256");
-        return page + (page.getRawQuery() == null ? "?" : "&") + FormText.of(parameters);
+        return page + (page.getRawQuery() == null ? "?" : "&") + FormEncoding.of(parameters);
     }
 
     /**
@@ -94,7 +94,7 @@ public class IdentityProvider {
      *
      * @throws IOException if the provider is unreachable or its response is invalid
      */
-    public ProviderAnswer exchange(String code, SignInAttempt attempt) throws IOException {
+    public CodeExchangeOutcome exchange(String code, SignInAttempt attempt) throws IOException {
         ProviderSettings provider = settings.orElseThrow();
         TimeBudget budget = TimeBudget.of(TIMEOUT);
         ProviderMetadata metadata = directory.metadata(provider.issuer(), budget);

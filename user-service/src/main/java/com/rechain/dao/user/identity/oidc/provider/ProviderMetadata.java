@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.oidc.provider;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.rechain.dao.user.identity.oidc.config.ProviderAddress;
+import com.rechain.dao.user.identity.oidc.config.ProviderUrls;
 import java.io.IOException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ record ProviderMetadata(
 
     private static URI address(JsonNode document, String field) throws IOException {
         String address = document.path(field).asText();
-        if (!ProviderAddress.isSafe(address)) {
+        if (!ProviderUrls.isSafe(address)) {
             throw new IOException(field + " is missing or does not begin with https://");
         }
         return URI.create(address);

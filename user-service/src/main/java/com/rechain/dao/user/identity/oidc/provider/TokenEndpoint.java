@@ -48,7 +48,8 @@ class TokenEndpoint {
                 HttpRequest.newBuilder(metadata.token())
                         .header("Content-Type", "application/x-www-form-urlencoded");
         authenticate(provider, metadata, request, form);
-        Reply reply = http.send(request.POST(BodyPublishers.ofString(FormText.of(form))), budget);
+        Reply reply =
+                http.send(request.POST(BodyPublishers.ofString(FormEncoding.of(form))), budget);
         if (reply.status() == BAD_REQUEST || reply.status() == UNAUTHORIZED) {
             throwUnlessInvalidGrant(reply.json().path("error").asText());
             return Optional.empty();
@@ -68,9 +69,9 @@ class TokenEndpoint {
         }
         // Client id and secret are URL-encoded before joining (RFC 6749, section 2.3.1).
         String credentials =
-                FormText.encode(provider.clientId())
+                FormEncoding.encode(provider.clientId())
                         + ":"
-                        + FormText.encode(provider.clientSecret());
+                        + FormEncoding.encode(provider.clientSecret());
         byte[] bytes = credentials.getBytes(StandardCharsets.US_ASCII);
         request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
     }

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.oidc.signin;
 
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.EmailOwnership;
 import com.rechain.dao.user.identity.account.NewAccount;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
@@ -39,7 +39,7 @@ class ProviderAccounts {
     private final LinkedIdentities identities;
     private final AccountService accounts;
     private final RegistrationService registration;
-    private final AddressOwnership addresses;
+    private final EmailOwnership addresses;
     private final MailLinks links;
     private final SecurityLog log;
 
@@ -47,7 +47,7 @@ class ProviderAccounts {
             LinkedIdentities identities,
             AccountService accounts,
             RegistrationService registration,
-            AddressOwnership addresses,
+            EmailOwnership addresses,
             MailLinks links,
             SecurityLog log) {
         this.identities = identities;
@@ -115,7 +115,7 @@ class ProviderAccounts {
                         .isPresent();
         return account.status() == AccountStatus.ACTIVE
                 && account.emailVerifiedAt() == null
-                && (same || !AddressOwnership.isMailbox(account.email()));
+                && (same || !EmailOwnership.isMailbox(account.email()));
     }
 
     private AccountView confirm(AccountView account, EmailAddress verifiedEmail) {

@@ -3,10 +3,10 @@ package com.rechain.dao.user.identity.oidc.signin;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.extension.ProvedAddresses;
+import com.rechain.dao.user.identity.account.extension.MembershipsByEmail;
 import com.rechain.dao.user.identity.login.SignIns;
 import com.rechain.dao.user.identity.oidc.proof.IdentityProof;
-import com.rechain.dao.user.identity.oidc.proof.IdentityProofs;
+import com.rechain.dao.user.identity.oidc.proof.OidcAuthentication;
 import com.rechain.dao.user.identity.oidc.provider.ProviderClaims;
 import com.rechain.dao.user.identity.session.SessionService;
 import com.rechain.dao.user.identity.session.SignInOutcome;
@@ -25,22 +25,22 @@ import java.util.UUID;
 public class ProviderSignIns {
     private static final int MAX_ATTEMPTS = 3;
 
-    private final IdentityProofs proofs;
+    private final OidcAuthentication proofs;
     private final ProviderAccounts providerAccounts;
     private final AccountService accounts;
     private final SessionService sessions;
     private final SecurityLog log;
     private final MeterRegistry metrics;
-    private final ProvedAddresses provedAddresses;
+    private final MembershipsByEmail provedAddresses;
 
     ProviderSignIns(
-            IdentityProofs proofs,
+            OidcAuthentication proofs,
             ProviderAccounts providerAccounts,
             AccountService accounts,
             SessionService sessions,
             SecurityLog log,
             MeterRegistry metrics,
-            ProvedAddresses provedAddresses) {
+            MembershipsByEmail provedAddresses) {
         this.provedAddresses = provedAddresses;
         this.proofs = proofs;
         this.providerAccounts = providerAccounts;

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.identity.passkey.verification;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import com.rechain.dao.user.shared.web.UserProblem;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
@@ -23,7 +23,7 @@ public record RelyingParty(String id, String origin) {
      * The relying party for the public URL; empty if browsers allow no passkeys there. They require
      * a host name, and HTTPS or {@code localhost}.
      */
-    public static Optional<RelyingParty> at(PublicAddress address) {
+    public static Optional<RelyingParty> at(PlatformUrl address) {
         String host = address.host();
         boolean local = host.equals("localhost") || host.endsWith(".localhost");
         boolean secure =

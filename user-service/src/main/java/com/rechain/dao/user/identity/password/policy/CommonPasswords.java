@@ -43,12 +43,12 @@ public final class CommonPasswords {
      * with digits and punctuation, or a sequence like {@code 1234567890} or {@code abcdefgh}.
      */
     public boolean contains(String password) {
-        String core = Padding.strip(password);
+        String core = PasswordPadding.strip(password);
         return words.contains(password)
                 || Repetition.isSequence(password)
                 || Repetition.isSequence(core)
                 || isCommonCore(Repetition.unit(password))
-                || isCommonCore(Padding.strip(Repetition.unit(password)))
+                || isCommonCore(PasswordPadding.strip(Repetition.unit(password)))
                 || isCommonCore(core)
                 || isCommonCore(Repetition.unit(core));
     }

@@ -56,7 +56,7 @@ public class PasswordPolicy {
             rest = rest.replace(word, "");
         }
         return rest.length() < folded.length()
-                && Repetition.unit(Padding.strip(rest)).length() < MIN_REMAINING_LENGTH;
+                && Repetition.unit(PasswordPadding.strip(rest)).length() < MIN_REMAINING_LENGTH;
     }
 
     /**

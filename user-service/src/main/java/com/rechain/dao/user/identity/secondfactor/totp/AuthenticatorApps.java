@@ -12,7 +12,7 @@ import com.rechain.dao.user.identity.secondfactor.totp.ConfirmAppOutcome.Nothing
 import com.rechain.dao.user.identity.secondfactor.totp.ConfirmAppOutcome.WrongCode;
 import com.rechain.dao.user.identity.token.TokenConfig;
 import com.rechain.dao.user.shared.security.AesGcm;
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -40,7 +40,7 @@ public class AuthenticatorApps {
     private final TotpRows rows;
     private final FactorChanges factors;
     private final AccountNotices mails;
-    private final PublicAddress address;
+    private final PlatformUrl address;
     private final AesGcm cipher;
     private final Clock clock;
 
@@ -48,7 +48,7 @@ public class AuthenticatorApps {
             TotpRows rows,
             FactorChanges factors,
             AccountNotices mails,
-            PublicAddress address,
+            PlatformUrl address,
             TokenConfig config,
             Clock clock) {
         this.rows = rows;

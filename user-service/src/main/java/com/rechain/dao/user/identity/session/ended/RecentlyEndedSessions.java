@@ -47,7 +47,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     /** Above this many changes, none are listed, and the services look up each membership. */
     private static final int MAX_CHANGES = 1_000;
 
-    private final AtomicReference<@Nullable Shared> shared = new AtomicReference<>();
+    private final AtomicReference<@Nullable SharedQuery> shared = new AtomicReference<>();
     private final Primary primary;
     private final ReplicaReads replica;
     private final AccessTokens tokens;
@@ -76,20 +76,20 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
     private record Row(UUID id, @Nullable Instant changedAt) {}
 
     /** A query that concurrent callers share; {@code nanos} is when it started. */
-    private record Shared(long nanos, CompletableFuture<Reading> reading) {}
+    private record SharedQuery(long nanos, CompletableFuture<EndedSessionsResult> reading) {}
 
-    private record Reading(
+    private record EndedSessionsResult(
             long nanos, Instant asOf, List<UUID> sessions, List<ChangedMembers.Change> changes) {}
 
     /** Includes changed members, unless the primary is down or {@code since} is null or old. */
     @Override
     public EndedSessionsUpdate endedSince(@Nullable Instant since) {
         Instant now = clock.instant();
-        if (since == null || since.isBefore(now.minus(ChangedMembers.COVERED))) {
+        if (since == null || since.isBefore(now.minus(ChangedMembers.HISTORY_LENGTH))) {
             return withoutMembers(since);
         }
         try {
-            Reading reading = sharedReading();
+            EndedSessionsResult reading = sharedReading();
             long ageMillis = Duration.ofNanos(System.nanoTime() - reading.nanos()).toMillis();
             return new EndedSessionsUpdate(
                     reading.asOf(),
@@ -106,9 +106,9 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         }
     }
 
-    private Reading sharedReading() {
-        Shared mine = new Shared(System.nanoTime(), new CompletableFuture<>());
-        Shared used =
+    private EndedSessionsResult sharedReading() {
+        SharedQuery mine = new SharedQuery(System.nanoTime(), new CompletableFuture<>());
+        SharedQuery used =
                 Objects.requireNonNull(
                         shared.updateAndGet(known ->
                                 known == null || mine.nanos() - known.nanos() > SHARED_NANOS
@@ -124,10 +124,10 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
         }
     }
 
-    private Reading read() {
+    private EndedSessionsResult read() {
         long nanos = System.nanoTime();
         Instant now = clock.instant();
-        Instant from = now.minus(ChangedMembers.COVERED).minus(LONGEST_COMMIT);
+        Instant from = now.minus(ChangedMembers.HISTORY_LENGTH).minus(LONGEST_COMMIT);
         Sql both =
                 Sql.of(SELECT_ENDED)
                         .with(from, from, from)
@@ -151,7 +151,7 @@ public class RecentlyEndedSessions implements EndedSessionsSource {
                 changes.add(new ChangedMembers.Change(row.id(), changedAt));
             }
         }
-        return new Reading(nanos, now, sessions, changes);
+        return new EndedSessionsResult(nanos, now, sessions, changes);
     }
 
     EndedSessionsUpdate withoutMembers(@Nullable Instant since) {

@@ -43,17 +43,17 @@ public class ChangeLog {
 
     /** Adds the changes to the current transaction, except those that leave a value as it was. */
     @Transactional(TxType.MANDATORY)
-    public void add(UUID spaceId, Author author, List<Change> changes) {
+    public void add(UUID spaceId, Author author, List<LoggedChange> changes) {
         changes.stream()
                 .filter(change -> !change.after().equals(change.before()))
                 .gather(Gatherers.windowFixed(BATCH))
                 .forEach(batch -> primary.call(insert(spaceId, author, batch)::update));
     }
 
-    private static Sql insert(UUID spaceId, Author author, List<Change> changes) {
+    private static Sql insert(UUID spaceId, Author author, List<LoggedChange> changes) {
         Sql insert = Sql.of(INSERT);
         String separator = "";
-        for (Change change : changes) {
+        for (LoggedChange change : changes) {
             insert.add(separator + Sql.marks(9), spaceId, author.at(), Ids.next(), change.kind())
                     .with(change.accountId(), author.userId(), author.proposalId())
                     .with(Objects.toString(change.before(), null), change.after().toString());

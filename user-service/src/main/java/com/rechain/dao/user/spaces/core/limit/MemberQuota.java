@@ -25,18 +25,19 @@ final class MemberQuota {
     private final Map<UUID, Share> shares = new ConcurrentHashMap<>();
 
     /** The free member slots that this process may use without counting, for one member limit. */
-    private record Share(int most, int places, Instant until) {}
+    private record Share(int most, int freeSlots, Instant until) {}
 
     /** Uses one reserved slot; returns false if the members must be counted. */
-    boolean take(UUID spaceId, int maxMembers, Instant now) {
+    boolean tryTakeSlot(UUID spaceId, int maxMembers, Instant now) {
         Share left =
                 shares.computeIfPresent(
                         spaceId,
                         (_, share) ->
                                 share.most() == maxMembers
-                                                && share.places() > 0
+                                                && share.freeSlots() > 0
                                                 && now.isBefore(share.until())
-                                        ? new Share(maxMembers, share.places() - 1, share.until())
+                                        ? new Share(
+                                                maxMembers, share.freeSlots() - 1, share.until())
                                         : null);
         return left != null;
     }

@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 @ApplicationScoped
 public class SpaceLimits {
-    private static final String TERMS =
+    private static final String SELECT_RESTRICTIONS =
             """
             SELECT s.closed_reason, l.members, l.open_proposals, l.invitations_per_day
             FROM space s LEFT JOIN space_limits l ON l.space_id = s.id WHERE s.id = ?\
@@ -50,8 +50,8 @@ public class SpaceLimits {
     }
 
     /** Returns the limits and closed state of a space; empty if it does not exist. */
-    public Optional<SpaceTerms> find(UUID spaceId) {
-        return primary.call(c -> Sql.of(TERMS).with(spaceId).first(c, this::terms));
+    public Optional<SpaceRestrictions> find(UUID spaceId) {
+        return primary.call(c -> Sql.of(SELECT_RESTRICTIONS).with(spaceId).first(c, this::terms));
     }
 
     /** The limits that apply unless operators override them for a space. */
@@ -79,7 +79,7 @@ public class SpaceLimits {
     public void requireRoomForMember(UUID spaceId) {
         int max = limitsOfOpenSpace(spaceId).members();
         Instant now = clock.instant();
-        if (!memberQuota.take(spaceId, max, now)) {
+        if (!memberQuota.tryTakeSlot(spaceId, max, now)) {
             int members = count(Sql.of(COUNT_MEMBERS).with(spaceId));
             if (members >= max) {
                 throw new ProblemException(limitReached("members", max, "members"));
@@ -134,7 +134,8 @@ public class SpaceLimits {
     }
 
     private Limits limitsOfOpenSpace(UUID spaceId) {
-        SpaceTerms terms = find(spaceId).orElseGet(() -> new SpaceTerms(null, defaults()));
+        SpaceRestrictions terms =
+                find(spaceId).orElseGet(() -> new SpaceRestrictions(null, defaults()));
         String reason = terms.closedReason();
         if (reason != null) {
             throw new ProblemException(closedProblem(reason));
@@ -146,8 +147,8 @@ public class SpaceLimits {
         return primary.call(c -> select.first(c, row -> row.getInt(1))).orElse(0);
     }
 
-    private SpaceTerms terms(ResultSet row) throws SQLException {
-        return new SpaceTerms(
+    private SpaceRestrictions terms(ResultSet row) throws SQLException {
+        return new SpaceRestrictions(
                 row.getString("closed_reason"),
                 new Limits(
                         limit(row, "members", defaults.members()),

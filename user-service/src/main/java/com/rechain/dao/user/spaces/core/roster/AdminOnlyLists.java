@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.core.roster;
 
 import com.rechain.dao.platform.domain.space.SpaceRole;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.problem.PlatformProblem;
@@ -28,7 +28,7 @@ public class AdminOnlyLists {
     }
 
     /** Responds with the result of {@code list} for the space id, or 403 for non-admins. */
-    public Response answer(String idOrSlug, Function<UUID, ?> list) {
+    public Response respondIfAdmin(String idOrSlug, Function<UUID, ?> list) {
         UUID me = caller.require().userId();
         SpaceView space = spaces.require(idOrSlug, Optional.of(me));
         if (roles.role(space.id(), me).filter(SpaceRole::isOwnerOrAdmin).isEmpty()) {
@@ -37,7 +37,7 @@ public class AdminOnlyLists {
                             "Only the owners and admins of a space may see this list."));
         }
         return Response.ok(list.apply(space.id()))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 }

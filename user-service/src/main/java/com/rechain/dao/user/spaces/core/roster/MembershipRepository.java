@@ -17,9 +17,9 @@ import java.util.UUID;
 public class MembershipRepository {
     private static final String FIND =
             "SELECT * FROM membership WHERE space_id = ? AND account_id = ?";
-    private static final String ACTIVE_OF =
+    private static final String ACTIVE_BY_ACCOUNT =
             "SELECT * FROM membership WHERE account_id = ? AND state = 'ACTIVE' ORDER BY space_id";
-    private static final String OTHERS =
+    private static final String OTHER_MEMBER_WITH_ROLE =
             """
             SELECT role FROM membership
             WHERE space_id = ? AND account_id <> ? AND state = 'ACTIVE' AND role LIKE ? LIMIT 1\
@@ -50,9 +50,11 @@ public class MembershipRepository {
      * The active memberships of an account, by space. Every transaction locks spaces in this order,
      * so that two of them cannot deadlock.
      */
-    List<Membership> activeOf(UUID accountId) {
-        return primary.call(
-                c -> Sql.of(ACTIVE_OF).with(accountId).list(c, MembershipRepository::membership));
+    List<Membership> findActiveByAccount(UUID accountId) {
+        return primary.call(c ->
+                Sql.of(ACTIVE_BY_ACCOUNT)
+                        .with(accountId)
+                        .list(c, MembershipRepository::membership));
     }
 
     /** Whether this member is the only owner of the space. */
@@ -80,11 +82,11 @@ public class MembershipRepository {
     private static Sql withValues(Sql statement, Membership member, Instant now) {
         MembershipState state = member.state();
         return statement.with(
-                member.role(), state.announced(), state.exclusion(), member.joinedAt(), now);
+                member.role(), state.activeOrLeft(), state.exclusion(), member.joinedAt(), now);
     }
 
     private boolean hasOther(UUID spaceId, UUID accountId, String rolePattern) {
-        Sql select = Sql.of(OTHERS).with(spaceId, accountId, rolePattern);
+        Sql select = Sql.of(OTHER_MEMBER_WITH_ROLE).with(spaceId, accountId, rolePattern);
         return primary.call(c -> select.first(c, _ -> true)).isPresent();
     }
 

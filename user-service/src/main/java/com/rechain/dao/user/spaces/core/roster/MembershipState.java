@@ -26,7 +26,7 @@ public enum MembershipState {
      * The value for events and the {@code state} column: only ACTIVE or LEFT, because other
      * services only need to know who is a member.
      */
-    MembershipState announced() {
+    MembershipState activeOrLeft() {
         return this == ACTIVE ? ACTIVE : LEFT;
     }
 

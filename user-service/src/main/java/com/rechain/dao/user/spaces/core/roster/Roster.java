@@ -6,7 +6,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -37,15 +37,15 @@ public class Roster {
     private final RosterChanges changes;
     private final SpaceLimits limits;
     private final Primary primary;
-    private final KeptMemberships kept;
+    private final ReservedMemberships reservations;
 
     Roster(
             MembershipRepository memberships,
             RosterChanges changes,
             SpaceLimits limits,
             Primary primary,
-            KeptMemberships kept) {
-        this.kept = kept;
+            ReservedMemberships reservations) {
+        this.reservations = reservations;
         this.memberships = memberships;
         this.changes = changes;
         this.limits = limits;
@@ -78,17 +78,17 @@ public class Roster {
     @Transactional(TxType.MANDATORY)
     public MemberView admit(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
-        if (kept.forAccount(spaceId, accountId).isPresent()) {
+        if (reservations.forAccount(spaceId, accountId).isPresent()) {
             throw new ProblemException(
                     UserProblem.ALREADY_MEMBER.with(
                             "This person is in the register under their address. They take that membership over by accepting their invitation."));
         }
-        return admitNew(spaceId, accountId, role, weight, reason);
+        return admitAddressless(spaceId, accountId, role, weight, reason);
     }
 
     /** Like {@link #admit}, but skips the check for a membership reserved by email address. */
     @Transactional(TxType.MANDATORY)
-    public MemberView admitNew(
+    public MemberView admitAddressless(
             UUID spaceId, UUID accountId, SpaceRole role, @Nullable Weight weight, Reason reason) {
         limits.requireRoomForMember(spaceId);
         Membership former = memberships.find(spaceId, accountId).orElse(null);
@@ -122,7 +122,7 @@ public class Roster {
                 former == null
                         || (former.state() == MembershipState.LEFT
                                 && !lastOwnWeight(former).isZero());
-        return getsWeight ? primary.call(c -> WeightLedger.ofNewMember(c, spaceId)) : Weight.ZERO;
+        return getsWeight ? primary.call(c -> WeightLedger.defaultWeight(c, spaceId)) : Weight.ZERO;
     }
 
     private Weight lastOwnWeight(Membership former) {

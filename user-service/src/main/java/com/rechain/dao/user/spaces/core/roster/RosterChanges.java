@@ -4,8 +4,8 @@ import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
-import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightCheckpoint;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
@@ -28,7 +28,7 @@ public class RosterChanges {
     private final MailLinks links;
     private final RosterLog log;
     private final RosterListener listener;
-    private final MemberAnnouncer announcer;
+    private final MemberChangeAnnouncer announcer;
 
     RosterChanges(
             MembershipRepository memberships,
@@ -38,7 +38,7 @@ public class RosterChanges {
             MailLinks links,
             RosterLog log,
             RosterListener listener,
-            MemberAnnouncer announcer) {
+            MemberChangeAnnouncer announcer) {
         this.announcer = announcer;
         this.memberships = memberships;
         this.ledger = ledger;
@@ -61,7 +61,7 @@ public class RosterChanges {
     /** The weight of an account at {@code at}. */
     public Weight weight(UUID spaceId, UUID accountId, Instant at) {
         return primary.call(c -> WeightLedger.at(c, spaceId, accountId, at))
-                .map(Checkpoint::weight)
+                .map(WeightCheckpoint::weight)
                 .orElse(Weight.ZERO);
     }
 
@@ -89,7 +89,7 @@ public class RosterChanges {
         Weight weightBefore = weight(before.spaceId(), before.accountId(), reason.effectiveAt());
         log.recordChanged(before.role(), weightBefore, membership, weight, reason);
         if (!membership.isActive()) {
-            links.endBallotLinks(membership.spaceId(), membership.accountId());
+            links.revokeBallotLinks(membership.spaceId(), membership.accountId());
         }
         store(before, membership, reason.effectiveAt());
         // Leaving is recorded even if the weight was 0, because it ends delegations.
@@ -130,8 +130,8 @@ public class RosterChanges {
     }
 
     private void appendCheckpoint(Membership member, Weight weight, Reason reason) {
-        Checkpoint checkpoint =
-                new Checkpoint(
+        WeightCheckpoint checkpoint =
+                new WeightCheckpoint(
                         member.accountId(),
                         reason.effectiveAt(),
                         weight,
@@ -153,7 +153,7 @@ public class RosterChanges {
                         member.spaceId(),
                         member.accountId(),
                         member.role(),
-                        member.state().announced(),
+                        member.state().activeOrLeft(),
                         weight,
                         reason.effectiveAt(),
                         joined,

@@ -4,9 +4,9 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.audit.AuditKind;
 import com.rechain.dao.user.shared.audit.AuditLog;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -39,8 +39,11 @@ class RosterLog {
         }
         if (reason.source() == WeightSource.SET
                 && !weight.equals(
-                        primary.call(c -> WeightLedger.ofNewMember(c, member.spaceId())))) {
-            add(member, new Change(ChangeKind.WEIGHT, member.accountId(), null, weight), reason);
+                        primary.call(c -> WeightLedger.defaultWeight(c, member.spaceId())))) {
+            add(
+                    member,
+                    new LoggedChange(ChangeKind.WEIGHT, member.accountId(), null, weight),
+                    reason);
         }
     }
 
@@ -56,13 +59,16 @@ class RosterLog {
         if (member.isActive() || !reason.by().equals(member.accountId())) {
             add(
                     member,
-                    new Change(ChangeKind.WEIGHT, member.accountId(), weightBefore, weight),
+                    new LoggedChange(ChangeKind.WEIGHT, member.accountId(), weightBefore, weight),
                     reason);
         }
     }
 
     private void recordRoleChange(@Nullable SpaceRole before, Membership member, Reason reason) {
-        add(member, new Change(ChangeKind.ROLE, member.accountId(), before, member.role()), reason);
+        add(
+                member,
+                new LoggedChange(ChangeKind.ROLE, member.accountId(), before, member.role()),
+                reason);
         audit.add(
                 AuditKind.ROLE_CHANGED,
                 reason.by(),
@@ -75,7 +81,7 @@ class RosterLog {
                         member.role().name()));
     }
 
-    private void add(Membership member, Change change, Reason reason) {
+    private void add(Membership member, LoggedChange change, Reason reason) {
         changes.add(member.spaceId(), reason.author(), List.of(change));
     }
 }

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.core.space;
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.cache.response.EntityTag;
 import com.rechain.dao.platform.cache.response.PreparedResponse;
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Created;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
@@ -12,7 +12,7 @@ import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.idempotency.IdempotencyKeys;
 import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.shared.text.NameSearch;
 import com.rechain.dao.user.shared.web.NotFound;
 import com.rechain.dao.user.shared.web.UserProblem;
@@ -21,9 +21,9 @@ import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.Stale;
 import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.UnknownSpace;
 import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.Updated;
 import com.rechain.dao.user.spaces.core.space.founding.CreateSpaceRequest;
-import com.rechain.dao.user.spaces.core.space.founding.Founding;
 import com.rechain.dao.user.spaces.core.space.founding.NewSpace;
 import com.rechain.dao.user.spaces.core.space.founding.SpaceCreateOutcome;
+import com.rechain.dao.user.spaces.core.space.founding.SpaceFounding;
 import com.rechain.dao.user.spaces.core.space.lookup.DirectoryReads;
 import com.rechain.dao.user.spaces.core.space.lookup.PublicSpaceCache;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceFilter;
@@ -71,7 +71,7 @@ public class SpaceResource {
     private final ConditionalResponses responses;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
-    private final List<Founding> foundings;
+    private final List<SpaceFounding> foundings;
 
     SpaceResource(
             SpaceService spaces,
@@ -81,7 +81,7 @@ public class SpaceResource {
             ConditionalResponses responses,
             IdempotencyKeys keys,
             CurrentCaller caller,
-            @All List<Founding> foundings) {
+            @All List<SpaceFounding> foundings) {
         this.spaces = spaces;
         this.reads = reads;
         this.directory = directory;
@@ -122,7 +122,8 @@ public class SpaceResource {
         boolean byRank = Boolean.TRUE.equals(ranked);
         SpaceFilter filter =
                 new SpaceFilter(
-                        NameSearch.of(q), token == null ? null : Addresses.require("token", token));
+                        NameSearch.of(q),
+                        token == null ? null : ChainAddresses.require("token", token));
         if (filter.equals(SpaceFilter.ALL) && cursor == null && size == PageLimit.DEFAULT) {
             return responses
                     .shared(cache.firstPage(byRank), known, List.of(PublicSpaceCache.LIST))
@@ -132,7 +133,7 @@ public class SpaceResource {
                         byRank
                                 ? directory.list(filter, size, cursor)
                                 : reads.list(filter, size, cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_EVERYONE)
                 .header(ConditionalResponses.CACHE_TAG, PublicSpaceCache.LIST)
                 .build();
     }
@@ -239,7 +240,7 @@ public class SpaceResource {
     private static Response ok(SpaceView space) {
         return Response.ok(space)
                 .header(HttpHeaders.ETAG, new EntityTag(space.version()).header())
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 

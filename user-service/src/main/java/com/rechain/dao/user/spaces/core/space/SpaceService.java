@@ -7,9 +7,9 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.UniqueKey;
 import com.rechain.dao.user.shared.picture.UsedPictures;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.space.SpaceMembers.Standing;
 import com.rechain.dao.user.spaces.core.space.SpaceUpdateOutcome.NotAllowed;
@@ -38,7 +38,7 @@ import java.util.UUID;
 public class SpaceService {
     private final SpaceRepository spaces;
     private final SpaceMembers members;
-    private final SpaceWeights weights;
+    private final WeightScaleChanges weights;
     private final FoundingSettings settings;
     private final UsedPictures pictures;
     private final Invalidations invalidations;
@@ -50,7 +50,7 @@ public class SpaceService {
     SpaceService(
             SpaceRepository spaces,
             SpaceMembers members,
-            SpaceWeights weights,
+            WeightScaleChanges weights,
             FoundingSettings settings,
             UsedPictures pictures,
             Invalidations invalidations,
@@ -190,12 +190,13 @@ public class SpaceService {
                 view.id(),
                 ChangeLog.Author.person(editor, view.updatedAt()),
                 List.of(
-                        new Change(
+                        new LoggedChange(
                                 ChangeKind.VISIBILITY,
                                 null,
                                 before.visibility(),
                                 view.visibility()),
-                        new Change(ChangeKind.JOINING, null, before.joining(), view.joining())));
+                        new LoggedChange(
+                                ChangeKind.JOINING, null, before.joining(), view.joining())));
         if (change.logo() != null || change.cover() != null) {
             pictures.set(view.id(), view.logo(), view.cover());
         }

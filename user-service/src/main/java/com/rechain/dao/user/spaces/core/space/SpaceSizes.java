@@ -36,7 +36,7 @@ public class SpaceSizes {
 
     // Counts members who joined by their own choice, because admins can add people without asking.
     // The second parameter skips that check for spaces whose ledger does not record joins.
-    private static final String JOINED =
+    private static final String COUNT_VOLUNTARY_MEMBERS =
             """
             SELECT COUNT(*)
             FROM (SELECT space_id, account_id FROM membership WHERE space_id = ? AND state = 'ACTIVE' LIMIT 10000) m
@@ -91,7 +91,7 @@ public class SpaceSizes {
                                                 row.getInt(3)))
                         .orElseThrow();
         int joined =
-                Sql.of(JOINED)
+                Sql.of(COUNT_VOLUNTARY_MEMBERS)
                         .with(id, !kinds.policy(size.kind()).recordsJoinsInLedger())
                         .first(connection, row -> row.getInt(1))
                         .orElseThrow();

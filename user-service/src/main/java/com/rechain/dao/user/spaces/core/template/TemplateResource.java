@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.core.template;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.user.spaces.core.kind.SpaceKind;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -45,6 +45,8 @@ public class TemplateResource {
             description = "Each choice of a template is explained in a sentence.")
     @APIResponseSchema(Templates.class)
     public Response templates() {
-        return Response.ok(all).header(HttpHeaders.CACHE_CONTROL, Caching.FOR_EVERYONE).build();
+        return Response.ok(all)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_EVERYONE)
+                .build();
     }
 }

@@ -38,7 +38,7 @@ record TemplateView(
                     String sentence) {}
 
     static TemplateView of(SpaceTemplate template, Predicate<SpaceKind> isAvailable) {
-        TemplateTerms terms = template.terms();
+        TemplateDefaults terms = template.terms();
         return new TemplateView(
                 template,
                 template.title(),
@@ -71,12 +71,12 @@ record TemplateView(
         };
     }
 
-    private static String quorum(TemplateTerms.Quorum quorum) {
+    private static String quorum(TemplateDefaults.Quorum quorum) {
         return "A vote counts only if at least %d %% of %s take part."
-                .formatted(quorum.percent(), quorum.members() ? "the members" : "all votes");
+                .formatted(quorum.percent(), quorum.countsMembers() ? "the members" : "all votes");
     }
 
-    private static String delegating(TemplateTerms.Delegating delegating) {
+    private static String delegating(TemplateDefaults.DelegationDepth delegating) {
         return switch (delegating) {
             case NEVER -> "Everyone votes in person.";
             case ONCE -> "Members can let another member vote for them.";

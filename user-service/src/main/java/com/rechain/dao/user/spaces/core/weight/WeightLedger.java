@@ -45,7 +45,7 @@ public class WeightLedger {
             INSERT INTO weight_checkpoint (space_id, account_id, effective_at, weight, source, set_by)
             VALUES (?, ?, ?, ?, ?, ?)\
             """;
-    private static final String AT =
+    private static final String CHECKPOINT_AT =
             """
             SELECT account_id, effective_at, weight, source, set_by FROM weight_checkpoint
             WHERE space_id = ? AND account_id = ? AND effective_at <= ?
@@ -117,7 +117,7 @@ public class WeightLedger {
      * Appends checkpoints that take effect at {@code effectiveAt}. Needs the lock of the roster.
      */
     @Transactional(TxType.MANDATORY)
-    public void append(UUID spaceId, Instant effectiveAt, List<Checkpoint> checkpoints) {
+    public void append(UUID spaceId, Instant effectiveAt, List<WeightCheckpoint> checkpoints) {
         primary.call(connection -> {
             insert(connection, spaceId, checkpoints);
             return settle(connection, spaceId, effectiveAt);
@@ -138,13 +138,15 @@ public class WeightLedger {
     }
 
     /** The last checkpoint at or before {@code at}; empty if there is none. */
-    public static Optional<Checkpoint> at(
+    public static Optional<WeightCheckpoint> at(
             Connection connection, UUID spaceId, UUID accountId, Instant at) throws SQLException {
-        return Sql.of(AT).with(spaceId, accountId, at).first(connection, WeightLedger::checkpoint);
+        return Sql.of(CHECKPOINT_AT)
+                .with(spaceId, accountId, at)
+                .first(connection, WeightLedger::checkpoint);
     }
 
     /** The weight that a space gives to a new member for whom no admin or invitation names one. */
-    public static Weight ofNewMember(Connection connection, UUID spaceId) throws SQLException {
+    public static Weight defaultWeight(Connection connection, UUID spaceId) throws SQLException {
         return Sql.of(JOIN_WITHOUT_WEIGHT)
                 .with(spaceId)
                 .first(
@@ -170,7 +172,8 @@ public class WeightLedger {
         return Sql.of(SETTLE).with(at, spaceId).update(connection);
     }
 
-    private static void insert(Connection connection, UUID spaceId, List<Checkpoint> checkpoints)
+    private static void insert(
+            Connection connection, UUID spaceId, List<WeightCheckpoint> checkpoints)
             throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement(APPEND)) {
             for (int i = 0; i < checkpoints.size(); i++) {
@@ -184,7 +187,7 @@ public class WeightLedger {
         }
     }
 
-    private static void bind(PreparedStatement insert, UUID spaceId, Checkpoint checkpoint)
+    private static void bind(PreparedStatement insert, UUID spaceId, WeightCheckpoint checkpoint)
             throws SQLException {
         insert.setBytes(1, Ids.toBytes(spaceId));
         insert.setBytes(2, Ids.toBytes(checkpoint.accountId()));
@@ -194,8 +197,8 @@ public class WeightLedger {
         insert.setBytes(6, Ids.toBytes(checkpoint.setBy()));
     }
 
-    private static Checkpoint checkpoint(ResultSet row) throws SQLException {
-        return new Checkpoint(
+    private static WeightCheckpoint checkpoint(ResultSet row) throws SQLException {
+        return new WeightCheckpoint(
                 Columns.id(row, "account_id"),
                 Columns.instant(row, "effective_at"),
                 weight(row),

@@ -11,7 +11,7 @@ import java.util.UUID;
 public final class WeightScaleRows {
     private static final String CURRENT =
             "SELECT weight_decimals, weight_unit FROM space WHERE id = ?";
-    private static final String AT =
+    private static final String SCALE_AT =
             """
             SELECT weight_decimals, weight_unit FROM weight_scale
             WHERE space_id = ? AND effective_at <= ? ORDER BY effective_at DESC LIMIT 1\
@@ -42,7 +42,7 @@ public final class WeightScaleRows {
     /** The scale of the weights that the ledger has for {@code at}. */
     public static WeightScale at(Connection connection, UUID spaceId, Instant at)
             throws SQLException {
-        return Sql.of(AT)
+        return Sql.of(SCALE_AT)
                 .with(spaceId, at)
                 .first(connection, WeightScale::read)
                 .orElse(WeightScale.PLAIN);

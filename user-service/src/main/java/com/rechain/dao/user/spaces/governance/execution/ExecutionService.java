@@ -15,7 +15,7 @@ import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.governance.execution.ExecutionRequest.SupportedAction;
 import com.rechain.dao.user.spaces.governance.settings.SettingsOutcome;
 import com.rechain.dao.user.spaces.governance.settings.SettingsService;
-import com.rechain.dao.user.spaces.members.membership.DecidedRoles;
+import com.rechain.dao.user.spaces.members.membership.ProposalRoleGrants;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.sql.ResultSet;
@@ -42,13 +42,16 @@ public class ExecutionService {
             VALUES (?, ?, ?, ?, ?, ?)\
             """;
 
-    private final DecidedRoles roles;
+    private final ProposalRoleGrants roles;
     private final SettingsService settings;
     private final WeightLedger ledger;
     private final Primary primary;
 
     ExecutionService(
-            DecidedRoles roles, SettingsService settings, WeightLedger ledger, Primary primary) {
+            ProposalRoleGrants roles,
+            SettingsService settings,
+            WeightLedger ledger,
+            Primary primary) {
         this.roles = roles;
         this.settings = settings;
         this.ledger = ledger;
@@ -118,23 +121,23 @@ public class ExecutionService {
     private ExecutionOutcome giveRole(
             UUID spaceId, UUID proposalId, SupportedAction.GiveRole action) {
         return switch (roles.give(spaceId, action.userId(), action.role(), proposalId)) {
-            case DecidedRoles.Outcome.Given _ ->
+            case ProposalRoleGrants.Outcome.Given _ ->
                     new ExecutionOutcome.Done(
                             "User " + action.userId() + " now has the role " + action.role() + ".");
-            case DecidedRoles.Outcome.Invited _ ->
+            case ProposalRoleGrants.Outcome.Invited _ ->
                     new ExecutionOutcome.Done(
                             "User %s was invited to have the role %s, and gets it by accepting."
                                     .formatted(action.userId(), action.role()));
-            case DecidedRoles.Outcome.Banned _ ->
+            case ProposalRoleGrants.Outcome.Banned _ ->
                     refused(
                             UserProblem.USER_BANNED.with(
                                     "This user is banned from the space. Lift the ban first."));
-            case DecidedRoles.Outcome.LastOwner _ ->
+            case ProposalRoleGrants.Outcome.LastOwner _ ->
                     refused(
                             UserProblem.LAST_OWNER.with(
                                     "This user is the only owner. Make another member an owner first."));
-            case DecidedRoles.Outcome.UnknownAccount _ -> refused(NotFound.user());
-            case DecidedRoles.Outcome.UnknownSpace _ -> refused(NotFound.space());
+            case ProposalRoleGrants.Outcome.UnknownAccount _ -> refused(NotFound.user());
+            case ProposalRoleGrants.Outcome.UnknownSpace _ -> refused(NotFound.space());
         };
     }
 

@@ -23,17 +23,17 @@ final class InvitationWeightRows {
 
     private InvitationWeightRows() {}
 
-    static int convert(Connection connection, Rescaling rescaling) throws SQLException {
+    static int convert(Connection connection, DecimalsChange rescaling) throws SQLException {
         for (Weight weight :
                 Sql.of(PENDING).with(rescaling.spaceId()).list(connection, WeightLedger::weight)) {
             if (rescaling.convert(weight).isEmpty()) {
                 throw rescaling.refusal(
                         "invitation",
                         "The weight %s of an unanswered invitation"
-                                .formatted(rescaling.from().text(weight.value())));
+                                .formatted(rescaling.oldScale().text(weight.value())));
             }
         }
-        int addedDecimals = rescaling.to() - rescaling.from().decimals();
+        int addedDecimals = rescaling.newDecimals() - rescaling.oldScale().decimals();
         BigInteger factor = BigInteger.TEN.pow(Math.abs(addedDecimals));
         Sql update =
                 addedDecimals > 0

@@ -11,8 +11,8 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.roster.MembershipChanged;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
-import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightCheckpoint;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -48,11 +48,11 @@ class MemberRescaling {
         this.invalidations = invalidations;
     }
 
-    private record Converted(Checkpoint checkpoint, SpaceRole role) {}
+    private record Converted(WeightCheckpoint checkpoint, SpaceRole role) {}
 
     /** Publishes the new weights as events, and returns ledger entries for the caller to store. */
-    List<Checkpoint> convert(Rescaling rescaling) {
-        List<Checkpoint> checkpoints = new ArrayList<>();
+    List<WeightCheckpoint> convert(DecimalsChange rescaling) {
+        List<WeightCheckpoint> checkpoints = new ArrayList<>();
         List<Converted> page;
         do {
             page =
@@ -68,14 +68,15 @@ class MemberRescaling {
         return checkpoints;
     }
 
-    private List<Converted> page(Rescaling rescaling, UUID after) {
+    private List<Converted> page(DecimalsChange rescaling, UUID after) {
         return primary.call(c ->
                 Sql.of(MEMBERS)
                         .with(rescaling.spaceId(), after, PAGE_SIZE)
                         .list(c, row -> converted(rescaling, row)));
     }
 
-    private static Converted converted(Rescaling rescaling, ResultSet row) throws SQLException {
+    private static Converted converted(DecimalsChange rescaling, ResultSet row)
+            throws SQLException {
         Weight before = WeightLedger.weight(row);
         Weight after = rescaling.convert(before).orElse(null);
         if (after == null) {
@@ -83,11 +84,11 @@ class MemberRescaling {
                     "member",
                     "The weight %s of @%s"
                             .formatted(
-                                    rescaling.from().text(before.value()),
+                                    rescaling.oldScale().text(before.value()),
                                     row.getString("handle")));
         }
         return new Converted(
-                new Checkpoint(
+                new WeightCheckpoint(
                         Columns.id(row, "account_id"),
                         rescaling.effectiveAt(),
                         after,
@@ -108,7 +109,7 @@ class MemberRescaling {
     }
 
     private OutboxMessage event(UUID spaceId, Converted member) {
-        Checkpoint checkpoint = member.checkpoint();
+        WeightCheckpoint checkpoint = member.checkpoint();
         return outbox.message(
                 MembershipChanged.TYPE,
                 spaceId,

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.web.UserProblem;
-import com.rechain.dao.user.spaces.core.space.SpaceWeights;
+import com.rechain.dao.user.spaces.core.space.WeightScaleChanges;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.governance.settings.SettingsRescaling;
@@ -19,7 +19,7 @@ import java.util.UUID;
 
 /** Converts all weights of a space (members, invitations, settings) when its decimals change. */
 @ApplicationScoped
-class WeightRescaling implements SpaceWeights {
+class WeightRescaling implements WeightScaleChanges {
     private final WeightLedger ledger;
     private final MemberRescaling members;
     private final SettingsRescaling settings;
@@ -60,7 +60,7 @@ class WeightRescaling implements SpaceWeights {
             throw new ProblemException(EntityTag.stale());
         }
         primary.call(c -> WeightScaleRows.append(c, spaceId, now, to));
-        Rescaling rescaling = new Rescaling(spaceId, from, to.decimals(), now);
+        DecimalsChange rescaling = new DecimalsChange(spaceId, from, to.decimals(), now);
         ledger.append(spaceId, now, converts ? members.convert(rescaling) : List.of());
         if (converts) {
             primary.call(c -> InvitationWeightRows.convert(c, rescaling));

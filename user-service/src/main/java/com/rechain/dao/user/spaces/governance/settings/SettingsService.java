@@ -9,10 +9,10 @@ import com.rechain.dao.platform.problem.FieldError;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog.Author;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
@@ -137,7 +137,9 @@ public class SettingsService {
             log.add(
                     current.spaceId(),
                     author,
-                    List.of(new Change(ChangeKind.RULES, null, current.version(), next.version())));
+                    List.of(
+                            new LoggedChange(
+                                    ChangeKind.RULES, null, current.version(), next.version())));
         }
         return new SettingsOutcome.Set(next);
     }

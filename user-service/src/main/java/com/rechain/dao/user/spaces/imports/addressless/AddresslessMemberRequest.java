@@ -35,7 +35,7 @@ public record AddresslessMemberRequest(
         name = name == null ? null : WrittenText.cleanLine(name);
     }
 
-    NewMember member() {
-        return new NewMember(name, Weight.ofValidated(weight), sharedAddress, locale);
+    NewAddresslessMember member() {
+        return new NewAddresslessMember(name, Weight.ofValidated(weight), sharedAddress, locale);
     }
 }

@@ -8,12 +8,12 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.AddresslessAccounts;
 import com.rechain.dao.user.identity.account.CloseOutcome;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.roster.Roster;
@@ -54,7 +54,7 @@ public class AddresslessMembers {
     private final WeightLedger ledger;
     private final ChangeLog log;
     private final Primary primary;
-    private final KeptMemberships kept;
+    private final ReservedMemberships reservations;
     private final SpaceKinds kinds;
 
     AddresslessMembers(
@@ -65,9 +65,9 @@ public class AddresslessMembers {
             WeightLedger ledger,
             ChangeLog log,
             Primary primary,
-            KeptMemberships kept,
+            ReservedMemberships reservations,
             SpaceKinds kinds) {
-        this.kept = kept;
+        this.reservations = reservations;
         this.accounts = accounts;
         this.accountService = accountService;
         this.access = access;
@@ -99,10 +99,11 @@ public class AddresslessMembers {
      * @throws ProblemException if the space is closed or full
      */
     @Transactional(TxType.MANDATORY)
-    public MemberView admit(UUID spaceId, NewMember person, Step step, UUID by, Instant now) {
+    public MemberView admit(
+            UUID spaceId, NewAddresslessMember person, Step step, UUID by, Instant now) {
         UUID id = accounts.create(spaceId, person.name(), person.sharedAddress(), person.locale());
         logStep(spaceId, id, step, by, now);
-        return roster.admitNew(
+        return roster.admitAddressless(
                 spaceId,
                 id,
                 SpaceRole.MEMBER,
@@ -111,7 +112,7 @@ public class AddresslessMembers {
     }
 
     @Transactional
-    MemberView add(SpaceKey key, UUID editorId, NewMember person) {
+    MemberView add(SpaceKey key, UUID editorId, NewAddresslessMember person) {
         SpaceView space = access.require(key, editorId).space();
         kinds.policy(space.kind()).require(Feature.MEMBERS_WITHOUT_EMAIL);
         UUID spaceId = space.id();
@@ -124,7 +125,7 @@ public class AddresslessMembers {
     AddresslessDetails details(SpaceKey key, UUID editorId, UUID accountId) {
         KnownPerson person = require(access.require(key, editorId).space().id(), accountId);
         return new AddresslessDetails(
-                person.name(), person.address(), kept.ofMember(accountId).isPresent());
+                person.name(), person.address(), reservations.ofMember(accountId).isPresent());
     }
 
     /** Updates name and shared email. A new address revokes the links mailed to the old one. */
@@ -155,7 +156,7 @@ public class AddresslessMembers {
         UUID spaceId = access.require(key, editorId).space().id();
         Instant now = ledger.lockExisting(spaceId);
         if (require(spaceId, accountId).isCurrent()) {
-            kept.release(accountId);
+            reservations.release(accountId);
             roster.exclude(
                     spaceId,
                     accountId,
@@ -183,7 +184,7 @@ public class AddresslessMembers {
                     PlatformProblem.NOT_FOUND.with("This person is not a member any more."));
         }
         if (Objects.equals(person.address(), address)) {
-            kept.release(accountId);
+            reservations.release(accountId);
         } else {
             revokeMailedLinks(accountId, now);
         }
@@ -192,7 +193,7 @@ public class AddresslessMembers {
     }
 
     private void revokeMailedLinks(UUID accountId, Instant now) {
-        kept.release(accountId);
+        reservations.release(accountId);
         primary.call(Sql.of(END_MAILED_LINKS).with(now, accountId)::update);
     }
 
@@ -210,7 +211,7 @@ public class AddresslessMembers {
         }
         String mailbox = KnownPerson.mailbox(address);
         Predicate<KnownPerson> usesMailbox = person -> person.mailbox().equals(mailbox);
-        if (primary.call(c -> KnownPeopleRows.others(c, spaceId, now)).stream()
+        if (primary.call(c -> KnownPeopleRows.withOwnEmail(c, spaceId, now)).stream()
                 .noneMatch(usesMailbox)) {
             throw unshareable(
                     "shared-address", "must be the address of a member or of an invited person");
@@ -235,6 +236,6 @@ public class AddresslessMembers {
         log.add(
                 spaceId,
                 ChangeLog.Author.person(by, now),
-                List.of(new Change(ChangeKind.ADDRESSLESS, accountId, null, step)));
+                List.of(new LoggedChange(ChangeKind.ADDRESSLESS, accountId, null, step)));
     }
 }

@@ -21,7 +21,7 @@ final class KnownPeopleRows {
             WHERE a.home_space_id = ? AND a.status <> 'DELETED'\
             """;
 
-    private static final String OTHERS =
+    private static final String WITH_OWN_EMAIL =
             """
             SELECT a.id, a.display_name, IF(a.email_verified_at IS NULL, NULL, a.email), TRUE
             FROM membership m STRAIGHT_JOIN account a ON a.id = m.account_id
@@ -48,9 +48,11 @@ final class KnownPeopleRows {
     /**
      * The members who sign in, and the people who were invited by address. One person can be both.
      */
-    static List<KnownPerson> others(Connection connection, UUID spaceId, Instant now)
+    static List<KnownPerson> withOwnEmail(Connection connection, UUID spaceId, Instant now)
             throws SQLException {
-        return Sql.of(OTHERS).with(spaceId, now, spaceId).list(connection, KnownPeopleRows::read);
+        return Sql.of(WITH_OWN_EMAIL)
+                .with(spaceId, now, spaceId)
+                .list(connection, KnownPeopleRows::read);
     }
 
     private static KnownPerson read(ResultSet row) throws SQLException {

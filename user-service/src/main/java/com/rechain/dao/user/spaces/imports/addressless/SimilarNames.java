@@ -26,7 +26,7 @@ final class SimilarNames {
         }
     }
 
-    Stream<KnownPerson> of(String name) {
+    Stream<KnownPerson> findSimilarTo(String name) {
         return Stream.concat(
                 Stream.of(Cells.nameKey(name), joined(name))
                         .flatMap(key -> byShortForm.getOrDefault(key, List.of()).stream()),

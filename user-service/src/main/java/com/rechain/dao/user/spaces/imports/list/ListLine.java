@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * One person in an uploaded member list, with parsed cells. Null stands for an empty cell.
  *
  * @param place where it was read, such as {@code line 17}
- * @param named the cell that identifies the person: an email address, a handle or an id
+ * @param personCell the cell that identifies the person: an email address, a handle or an id
  * @param amount the weight as people read it, such as 12.5
  */
 public record ListLine(
         Row row,
         String place,
-        PersonCell named,
+        PersonCell personCell,
         @Nullable BigDecimal amount,
         @Nullable SpaceRole role,
         @Nullable String message,
@@ -31,12 +31,12 @@ public record ListLine(
     private static final String REMARK = "\\((?!\\p{L}+\\.\\)).*";
 
     public PersonReference person() {
-        return named.person();
+        return personCell.person();
     }
 
     /** The email address, handle or id as it was written. */
     public String text() {
-        return named.text();
+        return personCell.text();
     }
 
     /** The weight as a whole number of the smallest unit; null if the row has none. */
@@ -56,7 +56,7 @@ public record ListLine(
     }
 
     /** Whether two lines with one email address may be the same person, judging by name. */
-    public boolean mayBe(ListLine other) {
+    public boolean mayBeSamePersonAs(ListLine other) {
         return words().containsAll(other.words()) || other.words().containsAll(words());
     }
 
@@ -65,11 +65,11 @@ public record ListLine(
     }
 
     ListLine withPerson(PersonReference other) {
-        PersonCell found = new PersonCell(other, text(), named.name());
+        PersonCell found = new PersonCell(other, text(), personCell.name());
         return new ListLine(row, place, found, amount, role, message, name, locale);
     }
 
     ListLine with(BigDecimal other) {
-        return new ListLine(row, place, named, other, role, message, name, locale);
+        return new ListLine(row, place, personCell, other, role, message, name, locale);
     }
 }

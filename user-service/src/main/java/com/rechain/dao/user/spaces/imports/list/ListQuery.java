@@ -147,7 +147,7 @@ public class ListQuery {
         for (String text : all(group)) {
             if (!text.matches("[a-z0-9-]+:(USE|SKIP)")) {
                 String expected = "must be a group with USE or SKIP, such as struck:SKIP";
-                throw refusal("group", "value", expected + Cells.insteadOf(text));
+                throw refusal("group", "value", expected + Cells.butNotSuffix(text));
             }
             used.put(text.substring(0, text.indexOf(':')), text.endsWith(":USE"));
         }
@@ -175,7 +175,7 @@ public class ListQuery {
         String meanings = Arrays.toString(Meaning.values());
         String expected = "must be a number and one of " + meanings + ", such as 3:WEIGHT";
         return ColumnChoice.parse(text)
-                .orElseThrow(() -> refusal("column", "value", expected + Cells.insteadOf(text)));
+                .orElseThrow(() -> refusal("column", "value", expected + Cells.butNotSuffix(text)));
     }
 
     private static boolean isTrue(String field, @Nullable String text) {
@@ -192,7 +192,7 @@ public class ListQuery {
             names.add(value.toString());
         }
         throw refusal(
-                field, "value", "must be " + String.join(" or ", names) + Cells.insteadOf(text));
+                field, "value", "must be " + String.join(" or ", names) + Cells.butNotSuffix(text));
     }
 
     static ProblemException refusal(String field, String rule, String message) {

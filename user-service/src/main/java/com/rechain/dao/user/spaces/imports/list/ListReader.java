@@ -3,14 +3,14 @@ package com.rechain.dao.user.spaces.imports.list;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
+import com.rechain.dao.user.spaces.imports.list.column.AmbiguousColumns;
 import com.rechain.dao.user.spaces.imports.list.column.Column;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnChoice;
-import com.rechain.dao.user.spaces.imports.list.column.ColumnDoubts;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnGuess;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
-import com.rechain.dao.user.spaces.imports.list.column.Layouts;
-import com.rechain.dao.user.spaces.imports.list.column.RegisterLookup;
 import com.rechain.dao.user.spaces.imports.list.column.Table;
+import com.rechain.dao.user.spaces.imports.list.column.TableNormalizer;
+import com.rechain.dao.user.spaces.imports.list.column.WeightWorksheetJoin;
 import com.rechain.dao.user.spaces.imports.list.file.ListFile;
 import com.rechain.dao.user.spaces.imports.list.file.ListFiles;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
@@ -42,15 +42,17 @@ public final class ListReader {
         this.options = options;
         this.spaceScale = spaceScale;
         this.file = file;
-        Table plain = Table.of(Layouts.withoutDittos(file.rows()));
+        Table plain = Table.of(TableNormalizer.withoutDittos(file.rows()));
         boolean choosesName = options.columns().stream().anyMatch(one -> one.meaning().isName());
         Table written =
                 options.addressless()
-                        ? Layouts.withColumnOfAddresses(plain, options.guess(), choosesName)
+                        ? TableNormalizer.withColumnOfAddresses(plain, options.guess(), choosesName)
                         : plain;
         Table withOwners =
-                options.guess() ? Layouts.withOwnersOfLots(Layouts.stacked(written)) : written;
-        RegisterLookup lookup = RegisterLookup.of(withOwners, file.register());
+                options.guess()
+                        ? TableNormalizer.withOwnersOfLots(TableNormalizer.stacked(written))
+                        : written;
+        WeightWorksheetJoin lookup = WeightWorksheetJoin.of(withOwners, file.weightWorksheet());
         table = lookup.table();
         unmatched = lookup.unmatched();
         columns = Column.of(table, file, withOwners.width());
@@ -84,7 +86,8 @@ public final class ListReader {
             if (sheets.size() > 1) {
                 String best = file.suggestedSheet();
                 questions.add(
-                        Questions.sheet(sheets).withAnswers(best, options.guess() ? best : null));
+                        ListImportPrompts.sheet(sheets)
+                                .withAnswers(best, options.guess() ? best : null));
                 if (options.guess() && !best.equals(sheets.getFirst())) {
                     file = ListFiles.read(content, null, best);
                 }
@@ -109,7 +112,7 @@ public final class ListReader {
         PeopleList list = new PeopleList(purpose, options, file, columns, meanings);
         questions.forEach(list::ask);
         if (areAnswered(questions) && list.isComplete()) {
-            new BodyReader(list, table, columns, meanings, spaceScale).read(today);
+            new ListBodyReader(list, table, columns, meanings, spaceScale).read(today);
             int weight = meanings.index(Meaning.WEIGHT);
             if (weight >= 0 && columns.get(weight).isLookedUp()) {
                 String message =
@@ -123,11 +126,11 @@ public final class ListReader {
     /** Guesses one meaning at a time, because each can change the doubts about the others. */
     private ColumnMeanings resolveColumns(
             ColumnMeanings meanings, List<ColumnChoice> chosen, List<Question> questions) {
-        ColumnDoubts doubts = new ColumnDoubts(columns, meanings, chosen);
-        for (ColumnDoubts.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
+        AmbiguousColumns doubts = new AmbiguousColumns(columns, meanings, chosen);
+        for (AmbiguousColumns.Doubt doubt : doubts.find(table, purpose == ListPurpose.WEIGHTS)) {
             ColumnChoice taken = options.guess() ? doubt.suggested() : doubt.taken();
             questions.add(
-                    Questions.column(doubt.choices(), columns)
+                    ListImportPrompts.column(doubt.choices(), columns)
                             .withAnswers(doubt.suggested(), taken));
             if (options.guess()) {
                 chosen.add(doubt.suggested());
@@ -166,7 +169,7 @@ public final class ListReader {
                 if ((isUsed || meanings.of(column) != Meaning.IGNORED)
                         && CodePages.isGarbled(row.cell(column))) {
                     String place = file.format().place(row.number());
-                    return Optional.of(Questions.encoding(place, row.cell(column)));
+                    return Optional.of(ListImportPrompts.encoding(place, row.cell(column)));
                 }
             }
         }

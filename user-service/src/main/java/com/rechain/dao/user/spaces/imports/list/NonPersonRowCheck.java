@@ -1,14 +1,14 @@
 package com.rechain.dao.user.spaces.imports.list;
 
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
-import com.rechain.dao.user.spaces.imports.list.group.Sums;
+import com.rechain.dao.user.spaces.imports.list.group.TotalRowDetector;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +30,7 @@ final class NonPersonRowCheck {
     private static final int MAX_TOTAL_WORDS = 4;
     private static final int MAX_QUESTIONS = 30;
 
-    private final BodyReader reader;
+    private final ListBodyReader reader;
     private final ColumnMeanings columns;
     private final int personColumn;
     private final WeightCells weights;
@@ -39,11 +39,11 @@ final class NonPersonRowCheck {
     private final List<Row> personRows;
     private final @Nullable Row header;
     private final long fewestCells;
-    private final Sums sums;
+    private final TotalRowDetector sums;
     private final boolean haveFullNames;
 
     NonPersonRowCheck(
-            BodyReader reader,
+            ListBodyReader reader,
             ColumnMeanings columns,
             WeightCells weights,
             RowSelection selection,
@@ -59,12 +59,12 @@ final class NonPersonRowCheck {
         List<Row> used = body.stream().filter(selection::isUsed).toList();
         List<Row> withPerson = used.stream().filter(reader::namesPerson).toList();
         personRows = withPerson.isEmpty() ? body : withPerson;
-        fewestCells = personRows.stream().mapToLong(Row::count).min().orElse(0);
+        fewestCells = personRows.stream().mapToLong(Row::filledCount).min().orElse(0);
         Map<Row, BigDecimal> amounts = new IdentityHashMap<>();
         body.stream()
                 .filter(row -> !isCalledTotal(row))
                 .forEach(row -> weights.amount(row).ifPresent(amount -> amounts.put(row, amount)));
-        sums = new Sums(used, body, amounts, this::mayBeSum);
+        sums = new TotalRowDetector(used, body, amounts, this::mayBeSum);
         long full = personRows.stream().map(reader::name).filter(PersonCell::isName).count();
         haveFullNames = 2 * full >= personRows.size();
     }
@@ -94,7 +94,7 @@ final class NonPersonRowCheck {
             } else if (mayBeTotal(row)) {
                 doubts.add(doubt("total", row, isLikelyPerson(row)));
             } else if (mayBeStatistic(row, isFooter)) {
-                boolean isFigure = countsAll(row) || (isFooter && sums.isFigure(row));
+                boolean isFigure = countsAll(row) || (isFooter && sums.isCountOrAverage(row));
                 doubts.add(doubt("total", row, hasTypicalName(row) && !isFigure));
             } else if (hasOnlyName(row) && (afterGap || isLikelyHeading(row))) {
                 headings.add(row);
@@ -103,7 +103,7 @@ final class NonPersonRowCheck {
             } else if (reader.isAddressless(row)
                     && (hasOnlyName(row)
                             || !hasTypicalName(row)
-                            || row.count() < fewestCells - 1)) {
+                            || row.filledCount() < fewestCells - 1)) {
                 boolean hasWeight = weights.amount(row).filter(one -> one.signum() > 0).isPresent();
                 doubts.add(
                         doubt("title", row, hasTypicalName(row) || hasDetails(row) || hasWeight));
@@ -117,10 +117,10 @@ final class NonPersonRowCheck {
             headings.addFirst(body.getFirst());
         }
         headings.forEach(row -> doubts.add(doubt("title", row, false)));
-        for (RowGroup group : RowGroup.fewer(doubts, MAX_QUESTIONS)) {
+        for (RowGroup group : RowGroup.mergeIfTooMany(doubts, MAX_QUESTIONS)) {
             Row row = group.rows().getFirst();
             selection.askAndApply(
-                    group, group.isLikelyMeant() || !(isLabelOfSum(row) || mayBeHeader(row)));
+                    group, group.suggestsImport() || !(isLabelOfSum(row) || mayBeHeader(row)));
         }
     }
 
@@ -131,36 +131,38 @@ final class NonPersonRowCheck {
     /** Whether a row could be a total. A row with the valid handle "total" qualifies. */
     private boolean mayBeSum(Row row) {
         return reader.namesPerson(row)
-                ? Hint.TOTAL.is(row.cell(personColumn))
+                ? ListKeywords.TOTAL.is(row.cell(personColumn))
                 : !PersonCell.resemblesAddress(row.cell(personColumn));
     }
 
     private boolean isCalledTotal(Row row) {
         return !reader.namesPerson(row)
                 && mayBeSum(row)
-                && (reader.isAddressless(row) ? Hint.TOTAL.is(reader.name(row)) : saysTotal(row));
+                && (reader.isAddressless(row)
+                        ? ListKeywords.TOTAL.is(reader.name(row))
+                        : saysTotal(row));
     }
 
     private boolean isTotal(Row row) {
         boolean isFooter =
                 row.index() > personRows.getLast().index()
                         && !reader.isPerson(row)
-                        && row.count() + 1 < personRows.getFirst().count();
+                        && row.filledCount() + 1 < personRows.getFirst().filledCount();
         boolean isPlain = reader.namesPerson(row) || isFooter || hasOnlyNumbers(row);
         return isCalledTotal(row) || (sums.isSumRow(row) && isPlain);
     }
 
     private boolean mayBeTotal(Row row) {
         return reader.isAddressless(row)
-                ? sums.isSumRow(row) || sums.outweighs(row) || saysTotal(row)
+                ? sums.isSumRow(row) || sums.isNearlySumOfOthers(row) || saysTotal(row)
                 : sums.isSumRow(row) && reader.readsAddressless();
     }
 
     /** Whether a row may be a statistic: a count, an average or a figure outside the total. */
     private boolean mayBeStatistic(Row row, boolean isFooter) {
-        boolean isLabel = reader.isAddressless(row) && row.count() > 1 && !hasDetails(row);
+        boolean isLabel = reader.isAddressless(row) && row.filledCount() > 1 && !hasDetails(row);
         boolean isOnTop = body.size() > 2 && row.equals(body.getFirst()) && mayBeTotal(body.get(1));
-        return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isFigure(row));
+        return isLabel && (isFooter || isOnTop || countsAll(row) || sums.isCountOrAverage(row));
     }
 
     /** Whether the first or last row holds the count of the other rows, not a running number. */
@@ -185,7 +187,8 @@ final class NonPersonRowCheck {
 
     /** Whether a row may be an unrecognised header: first, or a word above the addresses. */
     private boolean mayBeHeader(Row row) {
-        boolean hasWords = row.count() > 1 && !Cells.plain(row.cell(personColumn)).isEmpty();
+        boolean hasWords =
+                row.filledCount() > 1 && !Cells.normalize(row.cell(personColumn)).isEmpty();
         boolean isAbove =
                 header == null
                         ? hasWords && row.index() < personRows.getFirst().index()
@@ -195,7 +198,7 @@ final class NonPersonRowCheck {
 
     /** Whether a row has only a name, in a list that has email addresses. */
     private boolean hasOnlyName(Row row) {
-        return row.count() == 1
+        return row.filledCount() == 1
                 && reader.isAddressless(row)
                 && reader.namesPerson(personRows.getFirst());
     }
@@ -209,7 +212,7 @@ final class NonPersonRowCheck {
                         && row.index() < personRows.getLast().index();
         boolean isAkin = !Collections.disjoint(Cells.words(reader.name(top)), Cells.words(name));
         return !hasTypicalName(row)
-                || Hint.anyIn(name, Hint.ORDINARY, Hint.LIMITED)
+                || ListKeywords.anyIn(name, ListKeywords.ORDINARY, ListKeywords.LIMITED)
                 || (hasOnlyName(top) && isBetween && isAkin);
     }
 
@@ -234,7 +237,7 @@ final class NonPersonRowCheck {
         boolean isName = words.size() > 1 && Set.of("sum", "suma").contains(words.getFirst());
         return !words.isEmpty()
                 && words.size() <= MAX_TOTAL_WORDS
-                && ((Hint.TOTAL.is(words.getFirst()) && !isName)
+                && ((ListKeywords.TOTAL.is(words.getFirst()) && !isName)
                         || words.getLast().equals("total"));
     }
 
@@ -247,7 +250,9 @@ final class NonPersonRowCheck {
                     && weights.amount(row).isEmpty();
         }
         boolean lacksOnlyPerson =
-                cell.isEmpty() && row.count() >= Math.max(2, personRows.getFirst().count() - 1);
+                cell.isEmpty()
+                        && row.filledCount()
+                                >= Math.max(2, personRows.getFirst().filledCount() - 1);
         return !PersonCell.resemblesAddress(cell)
                 && !PersonCell.isTypedHandle(cell)
                 && weights.amount(row).isEmpty()
@@ -259,7 +264,7 @@ final class NonPersonRowCheck {
     private boolean isNote(Row row, boolean afterGap) {
         String text = row.filled().findFirst().orElse("");
         if (text.startsWith("#") && !text.endsWith("!") && !text.equals("#N/A")) {
-            return row.cell(0).startsWith("# ") || row.count() == 1;
+            return row.cell(0).startsWith("# ") || row.filledCount() == 1;
         }
         if (PersonCell.resemblesAddress(row.cell(personColumn))
                 || weights.amount(row).filter(value -> value.signum() > 0).isPresent()) {
@@ -271,7 +276,7 @@ final class NonPersonRowCheck {
                 row.number() > personRows.getLast().number() && REMARK.matcher(text).find();
         boolean isName = reader.isAddressless(row) && PersonCell.isName(text);
         return (row.cell(personColumn).isEmpty() && (isUnits || hasOnlyNumbers(row)))
-                || (row.count() == 1 && !isName && (afterGap || isRemark));
+                || (row.filledCount() == 1 && !isName && (afterGap || isRemark));
     }
 
     private boolean hasOnlyUnits(Row row) {

@@ -92,10 +92,10 @@ public final class PeopleList {
     boolean decide(RowGroup group, boolean isUsedByDefault) {
         Boolean answer = options.groups().get(group.id());
         if (answer == null) {
-            answer = options.guess() ? group.isLikelyMeant() : isUsedByDefault;
-            Question asked = Questions.group(group, file.format());
-            String best = Questions.groupAnswer(group, group.isLikelyMeant());
-            ask(asked.withAnswers(best, Questions.groupAnswer(group, answer)));
+            answer = options.guess() ? group.suggestsImport() : isUsedByDefault;
+            Question asked = ListImportPrompts.group(group, file.format());
+            String best = ListImportPrompts.groupAnswer(group, group.suggestsImport());
+            ask(asked.withAnswers(best, ListImportPrompts.groupAnswer(group, answer)));
         }
         return answer;
     }

@@ -36,7 +36,7 @@ public final class RepeatedPeople {
 
     private RepeatedPeople() {}
 
-    static void settle(PeopleList list, int decimals) {
+    static void resolve(PeopleList list, int decimals) {
         List<List<ListLine>> repeated =
                 people(list).stream().filter(lines -> lines.size() > 1).toList();
         if (repeated.isEmpty()) {
@@ -67,7 +67,8 @@ public final class RepeatedPeople {
         for (ListLine line : sorted) {
             var sharing = byAddress.computeIfAbsent(line.person(), _ -> new ArrayList<>());
             var namesakes = byName.computeIfAbsent(line.nameKey(), _ -> new ArrayList<>());
-            List<ListLine> samePerson = own(list, line, line.lacksAddress() ? namesakes : sharing);
+            List<ListLine> samePerson =
+                    findLinesOfSamePerson(list, line, line.lacksAddress() ? namesakes : sharing);
             if (samePerson.isEmpty()) {
                 Stream.of(people, sharing, namesakes).forEach(all -> all.add(samePerson));
             }
@@ -76,10 +77,11 @@ public final class RepeatedPeople {
         return people;
     }
 
-    private static List<ListLine> own(PeopleList list, ListLine line, List<List<ListLine>> others) {
+    private static List<ListLine> findLinesOfSamePerson(
+            PeopleList list, ListLine line, List<List<ListLine>> others) {
         return others.stream()
                 .limit(list.readsAddressless() ? MAX_PER_ADDRESS : 1)
-                .filter(lines -> line.mayBe(lines.getFirst()))
+                .filter(lines -> line.mayBeSamePersonAs(lines.getFirst()))
                 .min(Comparator.comparing(lines -> difference(list, line, lines.getFirst())))
                 .filter(lines -> isSame(list, line, lines.getFirst()))
                 .orElseGet(ArrayList::new);
@@ -126,7 +128,9 @@ public final class RepeatedPeople {
         List<Handling> options =
                 List.of(Handling.values())
                         .subList(hasWeights ? 0 : 1, list.readsAddressless() ? 4 : 3);
-        list.ask(Questions.repeated(repeated.getFirst().get(1), options).withAnswers(best, taken));
+        list.ask(
+                ListImportPrompts.repeated(repeated.getFirst().get(1), options)
+                        .withAnswers(best, taken));
         return taken;
     }
 

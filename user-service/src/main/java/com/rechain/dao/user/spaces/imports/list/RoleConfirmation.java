@@ -11,7 +11,7 @@ final class RoleConfirmation {
     private RoleConfirmation() {}
 
     /** The question that the roles of the list raise, if any. */
-    static Optional<Question> of(PeopleList list, int column) {
+    static Optional<Question> findQuestion(PeopleList list, int column) {
         List<ListLine> elevated =
                 list.lines().stream()
                         .filter(line -> line.role() != null && line.role() != SpaceRole.MEMBER)
@@ -20,7 +20,8 @@ final class RoleConfirmation {
             return Optional.empty();
         }
         ListLine first = elevated.getFirst();
-        return Optional.of(Questions.roles(first, first.row().cell(column), elevated.size()));
+        return Optional.of(
+                ListImportPrompts.roles(first, first.row().cell(column), elevated.size()));
     }
 
     /** Whether the CSV follows the API documentation, which counts as confirming its roles. */

@@ -46,7 +46,7 @@ final class RowReader {
             String expected =
                     "must name a person by %s, such as %s"
                             .formatted(by.kind().field(), by.kind().example());
-            refuse(row, by.kind().field(), expected + Cells.insteadOf(cell(row, by)));
+            refuse(row, by.kind().field(), expected + Cells.butNotSuffix(cell(row, by)));
         }
         SpaceRole role = role(row);
         BigDecimal amount = amount(row);
@@ -86,7 +86,7 @@ final class RowReader {
         if (role == null && !text.isEmpty()) {
             String roles = Arrays.toString(SpaceRole.values());
             String message = "must have one of " + roles + " as role, or none";
-            refuse(row, "role", message + Cells.insteadOf(text));
+            refuse(row, "role", message + Cells.butNotSuffix(text));
         }
         return role;
     }
@@ -99,7 +99,7 @@ final class RowReader {
                     weights.isFraction(row)
                             ? "must have the same denominator as the other weights"
                             : "must have a number of up to 38 digits as weight, such as 250 or 12.5";
-            refuse(row, "weight", message + Cells.insteadOf(text));
+            refuse(row, "weight", message + Cells.butNotSuffix(text));
         }
         return amount;
     }
@@ -122,7 +122,7 @@ final class RowReader {
         if (first.isEmpty() || last.isEmpty()) {
             joined = whole.contains(first + last) ? whole : first + " " + whole + " " + last;
         }
-        joined = row.width() == 1 ? PersonCell.bare(joined) : joined;
+        joined = row.width() == 1 ? PersonCell.stripListMarks(joined) : joined;
         String written = joined.isBlank() ? person.name() : joined;
         String name = WrittenText.cleanLine(written.replaceAll("\\s+", " "));
         return name.isEmpty() || NAME.check("name", name).isPresent() ? null : name;

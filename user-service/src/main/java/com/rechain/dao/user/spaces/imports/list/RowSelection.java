@@ -1,13 +1,13 @@
 package com.rechain.dao.user.spaces.imports.list;
 
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.column.Column;
 import com.rechain.dao.user.spaces.imports.list.column.ColumnMeanings;
 import com.rechain.dao.user.spaces.imports.list.column.Table;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
+import com.rechain.dao.user.spaces.imports.list.group.ListSections;
 import com.rechain.dao.user.spaces.imports.list.group.MarkedRows;
 import com.rechain.dao.user.spaces.imports.list.group.RowGroup;
-import com.rechain.dao.user.spaces.imports.list.group.Sections;
 import com.rechain.dao.user.spaces.imports.list.group.StatusColumn;
 import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
 import java.time.LocalDate;
@@ -26,12 +26,12 @@ final class RowSelection {
 
     private final PeopleList list;
     private final ListOptions options;
-    private final BodyReader reader;
+    private final ListBodyReader reader;
     private final Table table;
     private final ColumnMeanings meanings;
     private final Map<Integer, LeftOut> leftOut = new HashMap<>();
 
-    RowSelection(PeopleList list, BodyReader reader, Table table, ColumnMeanings meanings) {
+    RowSelection(PeopleList list, ListBodyReader reader, Table table, ColumnMeanings meanings) {
         this.list = list;
         this.options = list.options();
         this.reader = reader;
@@ -51,7 +51,8 @@ final class RowSelection {
         } else {
             leaveOut(ofHidden);
         }
-        Sections sections = new Sections(table, meanings, reader::namesPerson, reader::isPerson);
+        ListSections sections =
+                new ListSections(table, meanings, reader::namesPerson, reader::isPerson);
         BitSet answered = new BitSet();
         for (RowGroup group : sections.groups()) {
             askAndApply(group.with(group.rows().stream().filter(this::isUsed).toList()), true);
@@ -79,7 +80,8 @@ final class RowSelection {
         List<Row> rows = new ArrayList<>();
         boolean hasBegun = body.stream().noneMatch(reader::namesPerson);
         for (Row row : body) {
-            boolean mayBePerson = hasBegun && row.count() > 1 && !row.has(Hint.TOTAL::isIn);
+            boolean mayBePerson =
+                    hasBegun && row.filledCount() > 1 && !row.has(ListKeywords.TOTAL::isIn);
             hasBegun |= reader.namesPerson(row);
             if (isUsed(row) && (reader.isDataRow(row) || mayBePerson)) {
                 rows.add(row);
@@ -95,21 +97,21 @@ final class RowSelection {
         }
         List<Row> legendRows =
                 Stream.concat(table.above().stream(), body.stream())
-                        .filter(row -> !reader.namesPerson(row) && row.count() <= 2)
+                        .filter(row -> !reader.namesPerson(row) && row.filledCount() <= 2)
                         .filter(row -> row.has(MarkedRows::isLegend))
                         .limit(MAX_LEGEND_ROWS)
                         .toList();
         List<RowGroup> explained =
                 groups.stream()
                         .flatMap(group -> MarkedRows.splitByLegend(group, legendRows))
-                        .sorted(Comparator.comparing(RowGroup::isLikelyMeant))
+                        .sorted(Comparator.comparing(RowGroup::suggestsImport))
                         .toList();
         BitSet asked = new BitSet();
         for (RowGroup group : explained) {
             List<Row> open = group.rows().stream().filter(row -> !asked.get(row.index())).toList();
-            if ((!group.isLikelyMeant() || open.stream().anyMatch(reader::isPerson))
+            if ((!group.suggestsImport() || open.stream().anyMatch(reader::isPerson))
                     && list.mayAskMore()) {
-                open.forEach(row -> asked.set(row.index(), !group.isLikelyMeant()));
+                open.forEach(row -> asked.set(row.index(), !group.suggestsImport()));
                 askAndApply(group.with(open), true);
             }
         }
@@ -128,7 +130,8 @@ final class RowSelection {
     private void leaveOut(RowGroup group) {
         for (Row row : group.rows()) {
             leftOut.put(
-                    row.index(), LeftOut.of(row, group.kind(), Questions.skipReason(group), false));
+                    row.index(),
+                    LeftOut.of(row, group.kind(), ListImportPrompts.skipReason(group), false));
         }
     }
 

@@ -61,7 +61,8 @@ final class WeightCells {
                             : DecimalMark.POINT;
             decimalMark = list.options().guess() ? best : null;
             String place = list.file().format().place(doubtful.number());
-            Question asked = Questions.decimalMark(place, doubtful.cell(column), number(doubtful));
+            Question asked =
+                    ListImportPrompts.decimalMark(place, doubtful.cell(column), number(doubtful));
             list.ask(asked.withAnswers(best, decimalMark));
             if (decimalMark == null) {
                 return false;
@@ -78,11 +79,13 @@ final class WeightCells {
         }
         BigDecimal exact = exact(computed).orElseThrow();
         boolean best =
-                computed.numbers().get(column) && rows.stream().noneMatch(this::roundsToZero);
+                computed.numericColumns().get(column)
+                        && rows.stream().noneMatch(this::roundsToZero);
         boolean taken = best && list.options().guess();
         String place = list.file().format().place(computed.number());
         list.ask(
-                Questions.rounded(place, exact, rounded(computed, exact)).withAnswers(best, taken));
+                ListImportPrompts.rounded(place, exact, rounded(computed, exact))
+                        .withAnswers(best, taken));
         return taken;
     }
 
@@ -108,7 +111,7 @@ final class WeightCells {
             return NumberCell.exactly(new BigDecimal(numerators.get(cell)));
         }
         NumberCell plain =
-                column >= 0 && row.numbers().get(column)
+                column >= 0 && row.numericColumns().get(column)
                         ? NumberCell.exactly(new BigDecimal(cell))
                         : NumberCell.of(cell, unit);
         if (!plain.isPresent()) {

@@ -115,11 +115,11 @@ final class JsonWeights {
         if (member.isEmpty()) {
             String expected =
                     "must name a member by %s, such as %s".formatted(kind.field(), kind.example());
-            errors.add(place, kind.field(), expected + Cells.insteadOf(name));
+            errors.add(place, kind.field(), expected + Cells.butNotSuffix(name));
         }
         if (parsed.isEmpty()) {
             String expected = "must have a whole number of up to 38 digits as weight, such as 250";
-            errors.add(place, "weight", expected + Cells.insteadOf(weight));
+            errors.add(place, "weight", expected + Cells.butNotSuffix(weight));
         }
         if (member.isPresent() && parsed.isPresent()) {
             lines.add(new WeightLine(place, member.get(), parsed.get()));

@@ -33,8 +33,11 @@ final class RosterLookup {
 
     private RosterLookup() {}
 
-    static Total total(Connection connection, UUID spaceId) throws SQLException {
-        return Sql.of(TOTAL).with(spaceId).first(connection, Total::read).orElseThrow();
+    static HeadcountAndWeight total(Connection connection, UUID spaceId) throws SQLException {
+        return Sql.of(TOTAL)
+                .with(spaceId)
+                .first(connection, HeadcountAndWeight::read)
+                .orElseThrow();
     }
 
     /**
@@ -42,12 +45,13 @@ final class RosterLookup {
      *
      * @param confirmed whether the member has verified the account's email address
      */
-    record Found(UUID accountId, String name, SpaceRole role, Weight weight, boolean confirmed) {}
+    record MatchedMember(
+            UUID accountId, String name, SpaceRole role, Weight weight, boolean confirmed) {}
 
     /** The members of a space that {@code lines} name, by their references. */
-    static Map<PersonReference, Found> find(
+    static Map<PersonReference, MatchedMember> find(
             Connection connection, UUID spaceId, List<WeightLine> lines) throws SQLException {
-        Map<PersonReference, Found> found = new HashMap<>();
+        Map<PersonReference, MatchedMember> found = new HashMap<>();
         for (PersonReference.Kind kind : PersonReference.Kind.values()) {
             List<String> names =
                     lines.stream()
@@ -69,13 +73,13 @@ final class RosterLookup {
         return found;
     }
 
-    private static Map<PersonReference, Found> select(
+    private static Map<PersonReference, MatchedMember> select(
             Connection connection,
             UUID spaceId,
             PersonReference.Kind kind,
             Collection<String> names)
             throws SQLException {
-        Map<PersonReference, Found> found = new HashMap<>();
+        Map<PersonReference, MatchedMember> found = new HashMap<>();
         for (List<String> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
             String placeholders = String.join(",", Collections.nCopies(batch.size(), "?"));
             Sql.of(FIND.formatted(WeightLedger.CURRENT_WEIGHT, kind.column(), placeholders))
@@ -95,8 +99,8 @@ final class RosterLookup {
         return new PersonReference(kind, value);
     }
 
-    private static Found member(ResultSet row) throws SQLException {
-        return new Found(
+    private static MatchedMember member(ResultSet row) throws SQLException {
+        return new MatchedMember(
                 Columns.id(row, "id"),
                 row.getString("display_name"),
                 SpaceRole.valueOf(row.getString("role")),

@@ -5,7 +5,7 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
-import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.Found;
+import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.MatchedMember;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,12 +16,12 @@ import java.util.UUID;
 /** Checks each line of a weight import against the members of the space. */
 final class WeightChecks {
     /** Receives the error of the line with this index. */
-    interface Mistakes {
+    interface LineErrorHandler {
         void add(int index, String rule, String message);
     }
 
     /** A line that can be used, and its index. */
-    record Assignment(int index, Found member, Weight weight) {
+    record Assignment(int index, MatchedMember member, Weight weight) {
         boolean changes() {
             return !member.weight().equals(weight);
         }
@@ -32,14 +32,14 @@ final class WeightChecks {
     /** Returns the valid lines, and reports the others to {@code mistakes}. */
     static List<Assignment> check(
             List<WeightLine> lines,
-            Map<PersonReference, Found> members,
+            Map<PersonReference, MatchedMember> members,
             Editor editor,
-            Mistakes mistakes) {
+            LineErrorHandler mistakes) {
         List<Assignment> valid = new ArrayList<>();
         Set<UUID> seen = new HashSet<>();
         for (int i = 0; i < lines.size(); i++) {
             PersonReference named = lines.get(i).member();
-            Found member = members.get(named);
+            MatchedMember member = members.get(named);
             if (member == null) {
                 mistakes.add(i, "member", unknownMember(named));
                 continue;
@@ -59,14 +59,14 @@ final class WeightChecks {
         return valid;
     }
 
-    static boolean maySetWeight(Editor editor, Found member) {
+    static boolean maySetWeight(Editor editor, MatchedMember member) {
         return editor.role().mayChange(member.role(), member.role())
                 && (editor.role() == SpaceRole.OWNER
                         || !member.accountId().equals(editor.accountId()));
     }
 
     /** An unconfirmed email proves nothing: anyone can register with another's address. */
-    private static boolean isUnconfirmedEmail(PersonReference named, Found member) {
+    private static boolean isUnconfirmedEmail(PersonReference named, MatchedMember member) {
         return named.kind() == PersonReference.Kind.EMAIL && !member.confirmed();
     }
 

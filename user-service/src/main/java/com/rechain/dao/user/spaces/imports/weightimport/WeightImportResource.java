@@ -8,7 +8,7 @@ import com.rechain.dao.platform.storage.idempotency.IdempotentRequest;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
-import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
+import com.rechain.dao.user.spaces.imports.addressless.AddresslessListComparison;
 import com.rechain.dao.user.spaces.imports.list.ListCell;
 import com.rechain.dao.user.spaces.imports.list.ListPreview;
 import com.rechain.dao.user.spaces.imports.list.ListQuery;
@@ -67,7 +67,7 @@ public class WeightImportResource {
 
     private final WeightImportService imports;
     private final ListAccess access;
-    private final ListComparison addressless;
+    private final AddresslessListComparison addressless;
     private final IdempotencyKeys keys;
     private final CurrentCaller caller;
     private final Clock clock;
@@ -77,7 +77,7 @@ public class WeightImportResource {
     WeightImportResource(
             WeightImportService imports,
             ListAccess access,
-            ListComparison addressless,
+            AddresslessListComparison addressless,
             IdempotencyKeys keys,
             Clock clock,
             CurrentCaller caller,
@@ -232,7 +232,7 @@ public class WeightImportResource {
             @Nullable List<ListCell> corrections,
             byte[] file)
             throws IOException {
-        if (addressless.hasAny(editor.space().id())) {
+        if (addressless.hasAddresslessMembers(editor.space().id())) {
             query.allowNames();
         }
         PeopleList list =

@@ -5,15 +5,15 @@ import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.background.event.outbox.OutboxRows;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.roster.MembershipChanged;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
-import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightCheckpoint;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import com.rechain.dao.user.spaces.imports.list.LeftOut;
@@ -27,7 +27,7 @@ import com.rechain.dao.user.spaces.imports.list.upload.LineErrors;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
-import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.Found;
+import com.rechain.dao.user.spaces.imports.weightimport.RosterLookup.MatchedMember;
 import com.rechain.dao.user.spaces.imports.weightimport.WeightChecks.Assignment;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -96,10 +96,11 @@ public class WeightImportService {
     }
 
     /** A member's name and weight, and whether the editor may change the weight. */
-    public record Weighed(String name, Weight weight, boolean mayBeSet) {}
+    public record CurrentMemberWeight(String name, Weight weight, boolean mayBeSet) {}
 
     /** Finds the members among the people. Their weights are scaled up by the extra decimals. */
-    public Map<UUID, Weighed> find(Editor editor, Collection<UUID> people, int extraDecimals) {
+    public Map<UUID, CurrentMemberWeight> find(
+            Editor editor, Collection<UUID> people, int extraDecimals) {
         return members(
                         editor,
                         people.stream().map(id -> line(id, Weight.ZERO)).toList(),
@@ -108,9 +109,9 @@ public class WeightImportService {
                 .stream()
                 .collect(
                         Collectors.toMap(
-                                Found::accountId,
+                                MatchedMember::accountId,
                                 one ->
-                                        new Weighed(
+                                        new CurrentMemberWeight(
                                                 one.name(),
                                                 one.weight(),
                                                 WeightChecks.maySetWeight(editor, one))));
@@ -128,7 +129,7 @@ public class WeightImportService {
     }
 
     /** The number of members of a space and their total weight. */
-    public Total total(UUID spaceId) {
+    public HeadcountAndWeight total(UUID spaceId) {
         return primary.call(c -> RosterLookup.total(c, spaceId));
     }
 
@@ -160,7 +161,7 @@ public class WeightImportService {
                         .map(one -> view(listLines.get(one.index()), one))
                         .toList();
         int decimals = list.decimals(editor.space().weightDecimals());
-        Total total = total(editor.space().id());
+        HeadcountAndWeight total = total(editor.space().id());
         BigInteger before =
                 total.weight()
                         .multiply(BigInteger.TEN.pow(decimals - editor.space().weightDecimals()));
@@ -187,7 +188,7 @@ public class WeightImportService {
     }
 
     private static RowView view(ListLine line, Assignment one) {
-        Found member = one.member();
+        MatchedMember member = one.member();
         return new RowView(
                 line.row().number(),
                 line.text(),
@@ -216,13 +217,13 @@ public class WeightImportService {
     }
 
     /** Finds the members that the lines name, with weights scaled up by the extra decimals. */
-    private Map<PersonReference, Found> members(
+    private Map<PersonReference, MatchedMember> members(
             Editor editor, List<WeightLine> lines, int extraDecimals) {
-        Map<PersonReference, Found> members =
+        Map<PersonReference, MatchedMember> members =
                 primary.call(c -> RosterLookup.find(c, editor.space().id(), lines));
         BigInteger factor = BigInteger.TEN.pow(extraDecimals);
         members.replaceAll((_, one) ->
-                new Found(
+                new MatchedMember(
                         one.accountId(),
                         one.name(),
                         one.role(),
@@ -259,8 +260,8 @@ public class WeightImportService {
                 doubts);
     }
 
-    private static Checkpoint checkpoint(Assignment one, Editor editor, Instant effectiveAt) {
-        return new Checkpoint(
+    private static WeightCheckpoint checkpoint(Assignment one, Editor editor, Instant effectiveAt) {
+        return new WeightCheckpoint(
                 one.member().accountId(),
                 effectiveAt,
                 one.weight(),
@@ -268,13 +269,13 @@ public class WeightImportService {
                 editor.accountId());
     }
 
-    private static Change change(Assignment one) {
-        return new Change(
+    private static LoggedChange change(Assignment one) {
+        return new LoggedChange(
                 ChangeKind.WEIGHT, one.member().accountId(), one.member().weight(), one.weight());
     }
 
     private OutboxMessage event(Assignment one, Editor editor, Instant effectiveAt) {
-        Found member = one.member();
+        MatchedMember member = one.member();
         SpaceView space = editor.space();
         return outbox.message(
                 MembershipChanged.TYPE,

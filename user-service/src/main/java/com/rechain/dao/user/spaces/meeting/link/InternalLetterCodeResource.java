@@ -25,6 +25,6 @@ public class InternalLetterCodeResource {
     @GET
     @Operation(hidden = true)
     public LetterCodeResource.CountsView count(@PathParam("meetingId") UUID meetingId) {
-        return LetterCodeResource.CountsView.of(codes.issued(meetingId).values());
+        return LetterCodeResource.CountsView.of(codes.issuedByMember(meetingId).values());
     }
 }

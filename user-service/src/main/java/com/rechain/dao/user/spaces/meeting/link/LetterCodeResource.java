@@ -99,6 +99,7 @@ public class LetterCodeResource {
     public Response count(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("meetingId") UUID meetingId) {
         return NoStoreResponses.ok(
-                CountsView.of(codes.issued(guard.forMember(idOrSlug, meetingId).id()).values()));
+                CountsView.of(
+                        codes.issuedByMember(guard.forMember(idOrSlug, meetingId).id()).values()));
     }
 }

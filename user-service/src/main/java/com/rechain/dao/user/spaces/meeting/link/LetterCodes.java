@@ -6,9 +6,9 @@ import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.web.UserProblem;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.Key;
@@ -76,7 +76,7 @@ public class LetterCodes {
     }
 
     /** The codes of a meeting, by member. */
-    public Map<UUID, Issued> issued(UUID meetingId) {
+    public Map<UUID, Issued> issuedByMember(UUID meetingId) {
         return primary.call(c -> MeetingLinkRows.codes(c, meetingId)).stream()
                 .collect(
                         Collectors.toMap(
@@ -112,10 +112,10 @@ public class LetterCodes {
                 now,
                 now.plus(BallotLinks.LIFETIME));
         primary.call(c -> MeetingLinkRows.insertCodes(c, codes, now));
-        List<Change> printings = new ArrayList<>();
+        List<LoggedChange> printings = new ArrayList<>();
         for (UUID id : members) {
             String step = reprinted.contains(id) ? "REPRINTED" : "PRINTED";
-            printings.add(new Change(ChangeKind.LETTER_CODE, id, null, step));
+            printings.add(new LoggedChange(ChangeKind.LETTER_CODE, id, null, step));
         }
         log.add(spaceId, ChangeLog.Author.person(by, now), printings);
         return new LetterCodesView(

@@ -14,8 +14,8 @@ import com.rechain.dao.user.identity.token.AccessTokens;
 import com.rechain.dao.user.shared.web.UserProblem;
 import com.rechain.dao.user.spaces.meeting.link.MeetingLinkRows.Key;
 import com.rechain.dao.user.spaces.members.ballotlink.BallotLinkRows;
-import com.rechain.dao.user.spaces.members.ballotlink.ExchangeOutcome;
-import com.rechain.dao.user.spaces.members.ballotlink.LinkHolders;
+import com.rechain.dao.user.spaces.members.ballotlink.LinkExchangeOutcome;
+import com.rechain.dao.user.spaces.members.ballotlink.PersonalLinkVerifier;
 import com.rechain.dao.user.spaces.members.ballotlink.VoteClient;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -33,7 +33,7 @@ class MeetingLinkExchange {
     private static final Duration READ_ACCESS_AFTER_MEETING = Duration.ofDays(400);
 
     private final Cache<UUID, Status> lastSeen = Caffeine.newBuilder().maximumSize(1_000).build();
-    private final LinkHolders holders;
+    private final PersonalLinkVerifier holders;
     private final LinkTokens links;
     private final VoteClient meetings;
     private final AccessTokens tokens;
@@ -42,7 +42,7 @@ class MeetingLinkExchange {
     private final Clock clock;
 
     MeetingLinkExchange(
-            LinkHolders holders,
+            PersonalLinkVerifier holders,
             LinkTokens links,
             VoteClient meetings,
             AccessTokens tokens,
@@ -76,26 +76,26 @@ class MeetingLinkExchange {
         }
     }
 
-    ExchangeOutcome redeem(LetterCode code) {
+    LinkExchangeOutcome redeem(LetterCode code) {
         Key key = primary.call(c -> MeetingLinkRows.find(c, code)).orElse(null);
         if (key == null) {
-            return new ExchangeOutcome.Unknown();
+            return new LinkExchangeOutcome.Unknown();
         }
         MeetingLink link =
-                new MeetingLink(key.meetingId(), links.of(key.linkId(), key.meetingId()));
+                new MeetingLink(key.meetingId(), links.tokenFor(key.linkId(), key.meetingId()));
         return switch (holders.check(link.meetingId(), link.token())) {
-            case ExchangeOutcome.Refusal refusal -> refusal;
-            case LinkHolders.Valid _ -> new ExchangeOutcome.Granted(link);
+            case LinkExchangeOutcome.Refusal refusal -> refusal;
+            case PersonalLinkVerifier.Valid _ -> new LinkExchangeOutcome.Granted(link);
         };
     }
 
-    ExchangeOutcome exchange(MeetingLink presented) {
+    LinkExchangeOutcome exchange(MeetingLink presented) {
         return switch (holders.check(presented.meetingId(), presented.token())) {
-            case ExchangeOutcome.Refusal refusal -> refusal;
-            case LinkHolders.Valid link ->
+            case LinkExchangeOutcome.Refusal refusal -> refusal;
+            case PersonalLinkVerifier.Valid link ->
                     status(link.space().id(), presented.meetingId())
                             .map(meeting -> grant(link, meeting))
-                            .orElseGet(ExchangeOutcome.Unknown::new);
+                            .orElseGet(LinkExchangeOutcome.Unknown::new);
         };
     }
 
@@ -116,7 +116,7 @@ class MeetingLinkExchange {
         }
     }
 
-    private ExchangeOutcome grant(LinkHolders.Valid link, Status meeting) {
+    private LinkExchangeOutcome grant(PersonalLinkVerifier.Valid link, Status meeting) {
         if (meeting.isRehearsal()) {
             throw new ProblemException(
                     UserProblem.FULL_SIGN_IN_REQUIRED.with(
@@ -125,9 +125,9 @@ class MeetingLinkExchange {
         Instant now = clock.instant();
         Optional<Instant> over = meeting.overAt();
         if (over.filter(at -> at.plus(READ_ACCESS_AFTER_MEETING).isBefore(now)).isPresent()) {
-            return new ExchangeOutcome.VoteOver();
+            return new LinkExchangeOutcome.VoteOver();
         }
-        BallotLinkRows.Holder holder = link.holder();
+        BallotLinkRows.LinkOwner holder = link.holder();
         MeetingGrant grant =
                 new MeetingGrant(
                         meeting.spaceId(), meeting.id(), holder.byLetter(), over.isPresent());
@@ -135,7 +135,7 @@ class MeetingLinkExchange {
         if (!grant.readOnly() && !primary.call(c -> MeetingLinkRows.isUsed(c, key))) {
             recordFirstUse(key, grant, now);
         }
-        return new ExchangeOutcome.Granted(
+        return new LinkExchangeOutcome.Granted(
                 new MeetingAccessView(
                         tokens.issueForBallot(
                                 holder.id(),

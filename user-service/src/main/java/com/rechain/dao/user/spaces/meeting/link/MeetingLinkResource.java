@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.meeting.link;
 
 import com.rechain.dao.platform.openapi.Problems;
-import com.rechain.dao.user.spaces.members.ballotlink.ExchangeResponses;
+import com.rechain.dao.user.spaces.members.ballotlink.LinkExchangeResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -38,6 +38,6 @@ public class MeetingLinkResource {
     @Problems("not-found")
     @Problems("link-closed, with state: EXPIRED if the meeting is long over, else REVOKED")
     public Response open(@NotNull @Valid MeetingLink link) {
-        return ExchangeResponses.of(links.exchange(link));
+        return LinkExchangeResponses.of(links.exchange(link));
     }
 }

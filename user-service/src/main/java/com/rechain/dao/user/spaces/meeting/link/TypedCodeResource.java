@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.meeting.link;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
-import com.rechain.dao.user.spaces.members.ballotlink.ExchangeResponses;
+import com.rechain.dao.user.spaces.members.ballotlink.LinkExchangeResponses;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
@@ -64,6 +64,6 @@ public class TypedCodeResource {
                             .with("A code has 16 letters and digits.")
                             .because("code", "form", "must have 16 letters and digits"));
         }
-        return ExchangeResponses.of(links.redeem(code));
+        return LinkExchangeResponses.of(links.redeem(code));
     }
 }

@@ -13,7 +13,7 @@ import com.rechain.dao.user.spaces.core.roster.RosterChanges;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
-import com.rechain.dao.user.spaces.imports.addressless.NewMember;
+import com.rechain.dao.user.spaces.imports.addressless.NewAddresslessMember;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
@@ -75,7 +75,7 @@ class DeskAdmissions {
                                         PlatformProblem.NOT_FOUND.with(
                                                 "There is no such invitation.")));
         if (!invitation.isPendingAt(now)
-                || review.keepValid(spaceId, List.of(invitation)).isEmpty()) {
+                || review.endInvalidAndKeepValid(spaceId, List.of(invitation)).isEmpty()) {
             return primary.call(c ->
                             Sql.of(ACCEPTED_BY)
                                     .with(invitationId)
@@ -87,8 +87,8 @@ class DeskAdmissions {
         if (invitation.invitee() instanceof Invitee.Account(UUID accountId)) {
             return admitAccount(invitation, accountId, by, now);
         }
-        NewMember person =
-                new NewMember(
+        NewAddresslessMember person =
+                new NewAddresslessMember(
                         name(invitation, name),
                         invitation.offer().weight(),
                         invitation.invitee() instanceof Invitee.Address to ? to.text() : null,

@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 public class InternalRegisterResource {
 
-    private final Register register;
+    private final MeetingRegisterLookup register;
     private final VoteClient meetings;
     private final InvitationExtension invitations;
 
     InternalRegisterResource(
-            Register register, VoteClient meetings, InvitationExtension invitations) {
+            MeetingRegisterLookup register, VoteClient meetings, InvitationExtension invitations) {
         this.meetings = meetings;
         this.invitations = invitations;
         this.register = register;
@@ -56,7 +56,7 @@ public class InternalRegisterResource {
     @Operation(hidden = true)
     public List<Entry> among(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid AccountIds request) {
-        return register.among(spaceId, request.ids());
+        return register.findMembers(spaceId, request.ids());
     }
 
     @POST

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.meeting.register;
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -28,7 +28,7 @@ class InvitationExtension {
             "UPDATE roster SET invitations_until = ? WHERE space_id = ? AND (invitations_until IS NULL OR invitations_until < ?)";
     private static final String DUE =
             "SELECT i.id FROM invitation i WHERE i.space_id = ? AND (i.state = 'PENDING' OR %s) AND i.kind <> 'LINK' AND i.expires_at > ? AND i.expires_at < ?"
-                    .formatted(KeptMemberships.IS_KEEPING);
+                    .formatted(ReservedMemberships.RESERVES_MEMBERSHIP);
     private static final String EXTEND_LINKS =
             "UPDATE mail_link SET expires_at = ? WHERE used_at IS NULL AND revoked_at IS NULL AND subject_id IN ";
     private static final String EXTEND_INVITATIONS =

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.text.WrittenText;
 import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.shared.web.NoStoreResponses;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import com.rechain.dao.user.spaces.core.roster.MemberView;
 import com.rechain.dao.user.spaces.meeting.MeetingGuard;
 import com.rechain.dao.user.spaces.meeting.link.LetterCodes;
@@ -44,20 +44,20 @@ import org.jspecify.annotations.Nullable;
 @Problems("not-found: no such space, meeting or invitation that I may see")
 public class RegisterResource {
 
-    private final Register register;
+    private final MeetingRegisterLookup register;
     private final DeskAdmissions admissions;
     private final LetterCodes codes;
     private final MeetingGuard guard;
     private final CurrentCaller caller;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
 
     RegisterResource(
-            Register register,
+            MeetingRegisterLookup register,
             DeskAdmissions admissions,
             LetterCodes codes,
             MeetingGuard guard,
             CurrentCaller caller,
-            RegisterDetails details) {
+            MemberDetailsRepository details) {
         this.details = details;
         this.register = register;
         this.admissions = admissions;
@@ -94,13 +94,14 @@ public class RegisterResource {
             @PathParam("meetingId") UUID meetingId,
             @QueryParam("cursor") @Nullable String cursor) {
         Meeting meeting = guard.forOfficer(idOrSlug, meetingId);
-        Register.Part part = register.pageAfter(meeting.spaceId(), Cursor.after(cursor));
+        MeetingRegisterLookup.Part part =
+                register.pageAfter(meeting.spaceId(), Cursor.after(cursor));
         Map<UUID, MemberDetails> detailsByPerson =
-                details.of(
+                details.findAll(
                         meeting.spaceId(),
                         part.items().stream().map(RegisterView.Entry::id).toList());
         boolean printsLetters = guard.leads(meeting);
-        Map<UUID, LetterCodes.Issued> issued = codes.issued(meetingId);
+        Map<UUID, LetterCodes.Issued> issued = codes.issuedByMember(meetingId);
         List<RegisterView.Entry> items = new ArrayList<>();
         for (RegisterView.Entry one : part.items()) {
             MemberDetails own = detailsByPerson.getOrDefault(one.id(), MemberDetails.NONE);

@@ -14,26 +14,27 @@ import java.util.UUID;
 /** Exchanges an emailed voting link for an access token. Writes nothing, and always rechecks. */
 @ApplicationScoped
 class BallotLinkExchange {
-    private final LinkHolders holders;
+    private final PersonalLinkVerifier holders;
     private final VoteClient votes;
     private final AccessTokens tokens;
     private final Clock clock;
 
-    BallotLinkExchange(LinkHolders holders, VoteClient votes, AccessTokens tokens, Clock clock) {
+    BallotLinkExchange(
+            PersonalLinkVerifier holders, VoteClient votes, AccessTokens tokens, Clock clock) {
         this.holders = holders;
         this.votes = votes;
         this.tokens = tokens;
         this.clock = clock;
     }
 
-    ExchangeOutcome exchange(UUID proposalId, String token, boolean allowsResultOnly) {
+    LinkExchangeOutcome exchange(UUID proposalId, String token, boolean allowsResultOnly) {
         return switch (holders.check(proposalId, token)) {
-            case ExchangeOutcome.Refusal refusal -> refusal;
-            case LinkHolders.Valid link ->
+            case LinkExchangeOutcome.Refusal refusal -> refusal;
+            case PersonalLinkVerifier.Valid link ->
                     votes.end(proposalId)
                             .flatMap(end -> access(proposalId, end, allowsResultOnly))
                             .map(access -> grant(link, access))
-                            .orElseGet(ExchangeOutcome.VoteOver::new);
+                            .orElseGet(LinkExchangeOutcome.VoteOver::new);
         };
     }
 
@@ -45,16 +46,16 @@ class BallotLinkExchange {
         if (!end.isFinal() && now.isBefore(end.at())) {
             return Optional.of(new Access(new BallotGrant(proposalId), end.at()));
         }
-        Instant until = end.at().plus(LinkHolders.RESULT_SHOWN);
+        Instant until = end.at().plus(PersonalLinkVerifier.RESULT_SHOWN);
         return allowsResultOnly && now.isBefore(until)
                 ? Optional.of(new Access(new BallotGrant(proposalId, true), until))
                 : Optional.empty();
     }
 
-    private ExchangeOutcome grant(LinkHolders.Valid link, Access access) {
+    private LinkExchangeOutcome grant(PersonalLinkVerifier.Valid link, Access access) {
         Instant now = clock.instant();
         Instant expiresAt = Collections.min(List.of(access.until(), now.plus(tokens.lifetime())));
-        return new ExchangeOutcome.Granted(
+        return new LinkExchangeOutcome.Granted(
                 new BallotAccessView(
                         tokens.issueForBallot(
                                 link.holder().id(),

@@ -62,7 +62,7 @@ public class BallotLinkResource {
     @Problems("not-found")
     @Problems("link-closed, with state: EXPIRED if the vote is over, else REVOKED")
     public Response open(@NotNull @Valid BallotLinkRequest request) {
-        return ExchangeResponses.of(
+        return LinkExchangeResponses.of(
                 links.exchange(
                         request.proposalId(),
                         request.token(),

@@ -52,7 +52,7 @@ public class BallotLinkRows {
     public record Recipient(UUID accountId, String address, @Nullable UUID linkId) {}
 
     /** The member to whom a link was sent, by mail or in a letter. */
-    public record Holder(
+    public record LinkOwner(
             UUID id,
             String handle,
             String displayName,
@@ -99,12 +99,12 @@ public class BallotLinkRows {
     }
 
     /** The member that a link belongs to; empty if the link is no longer valid. */
-    public Optional<Holder> holder(UUID linkId, Instant now) {
+    public Optional<LinkOwner> holder(UUID linkId, Instant now) {
         return primary.call(c -> Sql.of(HOLDER).with(linkId, now).first(c, BallotLinkRows::holder));
     }
 
-    private static Holder holder(ResultSet row) throws SQLException {
-        return new Holder(
+    private static LinkOwner holder(ResultSet row) throws SQLException {
+        return new LinkOwner(
                 Columns.id(row, "id"),
                 row.getString("handle"),
                 row.getString("display_name"),

@@ -61,7 +61,7 @@ public class BallotLinks {
                 added.add(new Recipient(one.accountId(), one.address(), linkId));
             }
             // Browsers do not send the URL fragment, so the token stays out of server logs.
-            paths.put(one.accountId(), page + "#" + tokens.of(linkId, subjectId));
+            paths.put(one.accountId(), page + "#" + tokens.tokenFor(linkId, subjectId));
         }
         if (!added.isEmpty()) {
             rows.insert(spaceId, added, now, now.plus(LIFETIME));

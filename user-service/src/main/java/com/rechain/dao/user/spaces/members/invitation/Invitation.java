@@ -17,7 +17,7 @@ public record Invitation(
         UUID id,
         UUID spaceId,
         Invitee invitee,
-        Offer offer,
+        InvitationOffer offer,
         InvitationState state,
         int uses,
         UUID invitedBy,
@@ -49,7 +49,7 @@ public record Invitation(
     }
 
     /** Whether it offers the same role and weight as {@code other}. */
-    public boolean offersTheSameAs(Offer other) {
+    public boolean offersTheSameAs(InvitationOffer other) {
         return offer.role() == other.role() && Objects.equals(offer.weight(), other.weight());
     }
 

@@ -10,7 +10,7 @@ import com.rechain.dao.user.identity.link.LinkKind;
 import com.rechain.dao.user.identity.link.MailLink;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -61,7 +61,7 @@ public class InvitationMails implements InvitationResender {
 
     private static final String RESERVING_INVITATION =
             "SELECT i.* FROM invitation i WHERE i.mailbox = ? AND %s AND NOT EXISTS (SELECT 1 FROM account WHERE email_key = ? AND email_verified_at IS NOT NULL) ORDER BY i.sent_at DESC LIMIT 1"
-                    .formatted(KeptMemberships.IS_KEEPING);
+                    .formatted(ReservedMemberships.RESERVES_MEMBERSHIP);
 
     /** The lifetime of a link that is requested to claim a reserved membership. */
     private static final Duration REQUESTED_LINK_LIFETIME = Duration.ofDays(7);
@@ -87,7 +87,7 @@ public class InvitationMails implements InvitationResender {
 
     /** Whether {@code more} mails can go out for a space today. */
     @Transactional(TxType.MANDATORY)
-    public boolean allows(UUID spaceId, int more) {
+    public boolean isWithinDailyLimit(UUID spaceId, int more) {
         return remainingToday(spaceId) >= more;
     }
 
@@ -127,7 +127,7 @@ public class InvitationMails implements InvitationResender {
 
     /** Mails a link to a person who was invited by email address. */
     void send(Invitation invitation, String address) {
-        Facts facts = facts(invitation, address);
+        InvitationMailContent facts = facts(invitation, address);
         mailNewLink(invitation, address, timeLeft(invitation), facts);
     }
 
@@ -143,40 +143,44 @@ public class InvitationMails implements InvitationResender {
                                                 InvitationRows.invitation(row))))
                 .ifPresentOrElse(
                         found -> {
-                            Facts facts = factsForRequestedMail(found.getValue(), address);
-                            links.mailAgain(found.getKey(), facts.locale(), facts.words());
+                            InvitationMailContent facts =
+                                    factsForRequestedMail(found.getValue(), address);
+                            links.mailAgain(
+                                    found.getKey(), facts.locale(), facts.templateVariables());
                         },
-                        () -> offerKeptMembership(address));
+                        () -> offerReservedMembership(address));
     }
 
     /** Mails a new link, because a membership stays reserved after its invitation expires. */
-    private void offerKeptMembership(EmailAddress address) {
+    private void offerReservedMembership(EmailAddress address) {
         Sql keeping = Sql.of(RESERVING_INVITATION).with(address.mailbox(), address.key());
         Invitation invitation =
                 primary.call(c -> keeping.first(c, InvitationRows::invitation)).orElse(null);
         if (invitation != null) {
-            Facts facts = factsForRequestedMail(invitation, address);
+            InvitationMailContent facts = factsForRequestedMail(invitation, address);
             String to = ((Invitee.Address) invitation.invitee()).text();
             mailNewLink(invitation, to, REQUESTED_LINK_LIFETIME, facts);
         }
     }
 
-    private void mailNewLink(Invitation invitation, String to, Duration lifetime, Facts facts) {
+    private void mailNewLink(
+            Invitation invitation, String to, Duration lifetime, InvitationMailContent facts) {
         links.createForAddress(
                 LinkKind.ACCEPT_INVITATION,
                 to,
                 invitation.id(),
                 lifetime,
                 facts.locale(),
-                facts.words());
+                facts.templateVariables());
     }
 
-    private Facts factsForRequestedMail(Invitation invitation, EmailAddress address) {
-        Facts facts = facts(invitation, address.text());
-        Map<String, String> words = new HashMap<>(facts.words());
+    private InvitationMailContent factsForRequestedMail(
+            Invitation invitation, EmailAddress address) {
+        InvitationMailContent facts = facts(invitation, address.text());
+        Map<String, String> words = new HashMap<>(facts.templateVariables());
         // A mail that the recipient requested is sent even if they have unsubscribed.
         words.put("requestedByReader", "true");
-        return new Facts(facts.locale(), words);
+        return new InvitationMailContent(facts.locale(), words);
     }
 
     private Duration timeLeft(Invitation invitation) {
@@ -184,19 +188,21 @@ public class InvitationMails implements InvitationResender {
     }
 
     /** The language of a mail, and the variables for its template. */
-    private record Facts(@Nullable String locale, Map<String, String> words) {}
+    private record InvitationMailContent(
+            @Nullable String locale, Map<String, String> templateVariables) {}
 
-    private Facts facts(Invitation invitation, String address) {
+    private InvitationMailContent facts(Invitation invitation, String address) {
         String key = EmailAddress.parse(address).map(EmailAddress::key).orElse(address);
         return primary.call(c ->
                         Sql.of(FACTS)
                                 .with(invitation.invitedBy(), key, invitation.spaceId())
                                 .first(c, row -> facts(row, invitation.offer())))
-                .orElseGet(() -> new Facts(null, Map.of()));
+                .orElseGet(() -> new InvitationMailContent(null, Map.of()));
     }
 
     /** For language and time zone, prefers the recipient's settings and uses the inviter's last. */
-    private static Facts facts(ResultSet row, Offer offer) throws SQLException {
+    private static InvitationMailContent facts(ResultSet row, InvitationOffer offer)
+            throws SQLException {
         Map<String, String> words = new HashMap<>();
         words.put("space", row.getString("name"));
         putIfKnown(words, "message", offer.message().isEmpty() ? null : offer.message());
@@ -209,7 +215,7 @@ public class InvitationMails implements InvitationResender {
                         row.getString("reader_zone"),
                         row.getString("space_zone"),
                         row.getString("inviter_zone")));
-        return new Facts(
+        return new InvitationMailContent(
                 first(
                         row.getString("reader_locale"),
                         offer.locale(),

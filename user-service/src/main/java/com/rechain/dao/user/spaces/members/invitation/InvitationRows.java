@@ -23,7 +23,7 @@ public final class InvitationRows {
                 state, uses, invited_by, created_at, sent_at, expires_at, invitee_name, invitee_locale)
             VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
             """;
-    private static final String WAITING =
+    private static final String PENDING_AND_UNEXPIRED =
             "SELECT * FROM invitation WHERE space_id = ? AND state = 'PENDING' AND expires_at > ?";
     // An answer and a revocation may come at the same time: the first one counts.
     private static final String CLOSE =
@@ -78,7 +78,7 @@ public final class InvitationRows {
             UUID after,
             int limit)
             throws SQLException {
-        return Sql.of(WAITING)
+        return Sql.of(PENDING_AND_UNEXPIRED)
                 .with(spaceId, now)
                 .add(" AND kind <> 'LINK' AND sent_at <= ?", sentUntil)
                 .add(" AND role IN " + Sql.marks(roles.size()), roles.toArray())
@@ -126,14 +126,15 @@ public final class InvitationRows {
                 .update(connection);
     }
 
-    public static int countUse(Connection connection, UUID id) throws SQLException {
+    public static int incrementUses(Connection connection, UUID id) throws SQLException {
         return Sql.of("UPDATE invitation SET uses = uses + 1 WHERE id = ?")
                 .with(id)
                 .update(connection);
     }
 
     /** Revokes a closed account's pending invitations, and erases its emails and names. */
-    static int forget(Connection connection, UUID accountId, Instant now) throws SQLException {
+    static int eraseForClosedAccount(Connection connection, UUID accountId, Instant now)
+            throws SQLException {
         int revoked =
                 Sql.of(
                                 """
@@ -158,7 +159,7 @@ public final class InvitationRows {
                 Columns.id(row, "id"),
                 Columns.id(row, "space_id"),
                 invitee(row),
-                new Offer(
+                new InvitationOffer(
                         SpaceRole.valueOf(row.getString("role")),
                         weight(row.getBigDecimal("weight")),
                         row.getString("message"),

@@ -22,10 +22,10 @@ public class InvitationViews {
             FROM invitation i LEFT JOIN account a ON a.id = i.account_id\
             """;
 
-    private final OpenLinks links;
+    private final OpenInvitationTokens links;
     private final Clock clock;
 
-    InvitationViews(OpenLinks links, Clock clock) {
+    InvitationViews(OpenInvitationTokens links, Clock clock) {
         this.links = links;
         this.clock = clock;
     }

@@ -9,7 +9,7 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.link.MailLinks;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -37,7 +37,7 @@ public class Invitations implements AccountClosingStep {
     private final InvitationViews views;
     private final SpaceLimits limits;
     private final Clock clock;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
 
     Invitations(
             Primary primary,
@@ -47,7 +47,7 @@ public class Invitations implements AccountClosingStep {
             InvitationViews views,
             SpaceLimits limits,
             Clock clock,
-            RegisterDetails details) {
+            MemberDetailsRepository details) {
         this.details = details;
         this.primary = primary;
         this.outbox = outbox;
@@ -79,7 +79,7 @@ public class Invitations implements AccountClosingStep {
             @Nullable Invitation waiting,
             UUID spaceId,
             Invitee invitee,
-            Offer offer,
+            InvitationOffer offer,
             Duration validFor,
             UUID inviter) {
         Instant now = clock.instant();
@@ -91,7 +91,7 @@ public class Invitations implements AccountClosingStep {
                         Ids.next(),
                         spaceId,
                         invitee,
-                        offer.to(invitee),
+                        offer.storedFor(invitee),
                         InvitationState.PENDING,
                         0,
                         inviter,
@@ -163,7 +163,7 @@ public class Invitations implements AccountClosingStep {
     /** Reserves a member's membership for an email address, and mails an invitation to it. */
     @Transactional(TxType.MANDATORY)
     public void reserveFor(
-            UUID spaceId, UUID memberId, Invitee.Address to, Offer offer, UUID inviter) {
+            UUID spaceId, UUID memberId, Invitee.Address to, InvitationOffer offer, UUID inviter) {
         Invitation sent =
                 replace(
                         null,
@@ -216,7 +216,7 @@ public class Invitations implements AccountClosingStep {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(c -> InvitationRows.forget(c, accountId, clock.instant()));
+        primary.call(c -> InvitationRows.eraseForClosedAccount(c, accountId, clock.instant()));
     }
 
     /** An invitation that is known to exist, as owners and admins see it. */

@@ -23,7 +23,7 @@ public sealed interface Invitee {
     record LinkHolder() implements Invitee {}
 
     /** Whether this account may accept: any may, unless a different account was invited. */
-    default boolean canBe(UUID accountId) {
+    default boolean mayBeAcceptedBy(UUID accountId) {
         return !(this instanceof Account(UUID id)) || id.equals(accountId);
     }
 

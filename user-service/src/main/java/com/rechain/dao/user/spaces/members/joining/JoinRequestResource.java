@@ -109,7 +109,7 @@ public class JoinRequestResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
-        return lists.answer(idOrSlug, space -> reads.list(space, size, cursor));
+        return lists.respondIfAdmin(idOrSlug, space -> reads.list(space, size, cursor));
     }
 
     @DELETE

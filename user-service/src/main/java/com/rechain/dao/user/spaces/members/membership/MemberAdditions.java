@@ -6,10 +6,10 @@ import com.rechain.dao.user.spaces.core.roster.Membership;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.roster.RosterChanges.Reason;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationView;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.sending.SingleInvitations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -62,7 +62,7 @@ class MemberAdditions {
                 sending.send(
                                 spaceId,
                                 new Invitee.Account(accountId),
-                                new Offer(role, weight, ""),
+                                new InvitationOffer(role, weight, ""),
                                 Invitations.DEFAULT_LIFETIME,
                                 reason.by())
                         .invitation());

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
@@ -20,14 +20,14 @@ import java.util.UUID;
 /** Lets owners and admins read and change the number and postal address of one person. */
 @ApplicationScoped
 class MemberDetailsService {
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
     private final ListAccess access;
     private final Roster roster;
     private final WeightLedger ledger;
     private final Primary primary;
 
     MemberDetailsService(
-            RegisterDetails details,
+            MemberDetailsRepository details,
             ListAccess access,
             Roster roster,
             WeightLedger ledger,
@@ -57,7 +57,8 @@ class MemberDetailsService {
     }
 
     private MemberDetails stored(UUID spaceId, UUID personId) {
-        return details.of(spaceId, List.of(personId)).getOrDefault(personId, MemberDetails.NONE);
+        return details.findAll(spaceId, List.of(personId))
+                .getOrDefault(personId, MemberDetails.NONE);
     }
 
     private void requireInRegister(UUID spaceId, UUID personId) {

@@ -18,9 +18,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class InternalStandingResource {
-    private final Standings standings;
+    private final AccountStandingLookup standings;
 
-    InternalStandingResource(Standings standings) {
+    InternalStandingResource(AccountStandingLookup standings) {
         this.standings = standings;
     }
 
@@ -34,6 +34,6 @@ public class InternalStandingResource {
     @POST
     @Operation(hidden = true)
     public StandingsView standings(@NotNull @Valid StandingsRequest request) {
-        return new StandingsView(standings.of(request.people()));
+        return new StandingsView(standings.findAll(request.people()));
     }
 }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.personal.ownspace;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import io.quarkus.security.Authenticated;
@@ -51,7 +51,7 @@ public class OwnSpacesResource {
             @QueryParam("cursor") @Nullable String cursor) {
         int size = limit == null ? PageLimit.MAXIMUM : PageLimit.of(limit);
         return Response.ok(reads.list(caller.require().userId(), size, cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 }

@@ -38,7 +38,7 @@ class SpaceOverviews {
     private static final int ENTRY_BYTES = 128;
 
     private final TieredCache<String, UUID> slugs;
-    private final TieredCache<UUID, Shared> spaces;
+    private final TieredCache<UUID, SharedOverviewJson> spaces;
     private final TieredCache<MemberKey, OwnMembership> members;
     private final MemberChanges changes;
     private final OwnSpacesReads reads;
@@ -47,7 +47,7 @@ class SpaceOverviews {
 
     /** The overview JSON that all viewers share: everything before the membership value. */
     @SuppressWarnings("ArrayRecordComponent") // shared read-only bytes
-    private record Shared(boolean isPrivate, byte[] beginning) {}
+    private record SharedOverviewJson(boolean isPrivate, byte[] beginning) {}
 
     private record MemberKey(UUID spaceId, UUID accountId) {
         static MemberKey parse(String text) {
@@ -90,7 +90,7 @@ class SpaceOverviews {
         spaces =
                 caches.create(
                         withCachePolicy(
-                                CacheSpec.<UUID, Shared>named("space-overviews")
+                                CacheSpec.<UUID, SharedOverviewJson>named("space-overviews")
                                         .keyedBy("a space's id", UUID::fromString)
                                         .holding(
                                                 "the space with its settings",
@@ -112,10 +112,10 @@ class SpaceOverviews {
     }
 
     private static <K, V> CacheSpec<K, V> withCachePolicy(CacheSpec.Builder<K, V> cache) {
-        return cache.living(TTL)
-                .absentFor(Duration.ofSeconds(2))
+        return cache.expiringAfter(TTL)
+                .cachingAbsenceFor(Duration.ofSeconds(2))
                 .keptUnderLease()
-                .upTo(MAX_BYTES)
+                .limitedToBytes(MAX_BYTES)
                 .oldWithoutPrimary()
                 .build();
     }
@@ -153,7 +153,8 @@ class SpaceOverviews {
         return reads.currentMembership(spaceId, accountId);
     }
 
-    private PreparedResponse response(UUID id, Shared space, Optional<OwnMembership> own) {
+    private PreparedResponse response(
+            UUID id, SharedOverviewJson space, Optional<OwnMembership> own) {
         byte[] membership = json.write(own.<Object>map(one -> one).orElse(NullNode.instance));
         byte[] whole =
                 ByteBuffer.allocate(space.beginning().length + membership.length + 1)
@@ -164,14 +165,14 @@ class SpaceOverviews {
         return PreparedResponse.plain(PreparedResponse.FOREVER, id, Etags.of(whole), whole);
     }
 
-    private Versioned<Optional<Shared>> load(UUID id, long minVersion) {
+    private Versioned<Optional<SharedOverviewJson>> load(UUID id, long minVersion) {
         Versioned<Optional<SpaceOverview>> found = reads.withoutMembership(id, minVersion);
         return new Versioned<>(found.version(), found.value().map(this::sharedPart));
     }
 
-    private Shared sharedPart(SpaceOverview overview) {
+    private SharedOverviewJson sharedPart(SpaceOverview overview) {
         byte[] whole = json.write(overview);
-        return new Shared(
+        return new SharedOverviewJson(
                 overview.space().visibility() == Visibility.PRIVATE,
                 Arrays.copyOf(whole, whole.length - "null}".length()));
     }

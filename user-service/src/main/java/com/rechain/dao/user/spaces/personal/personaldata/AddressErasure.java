@@ -6,7 +6,7 @@ import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -27,17 +27,21 @@ class AddressErasure implements AccountClosingStep {
             UPDATE invitation SET state = 'REVOKED', answered_at = ?
             WHERE mailbox = ? AND state = 'PENDING'\
             """;
-    private static final String FORGET_INVITATIONS =
+    private static final String ERASE_IN_INVITATIONS =
             "UPDATE invitation SET address = '', mailbox = '', invitee_name = NULL WHERE mailbox = ?";
-    private static final String FORGET_LINKS =
+    private static final String ERASE_IN_LINKS =
             "UPDATE mail_link SET address = '', revoked_at = COALESCE(revoked_at, ?) WHERE ";
 
     private final AccountService accounts;
     private final Primary primary;
     private final Clock clock;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
 
-    AddressErasure(AccountService accounts, Primary primary, Clock clock, RegisterDetails details) {
+    AddressErasure(
+            AccountService accounts,
+            Primary primary,
+            Clock clock,
+            MemberDetailsRepository details) {
         this.details = details;
         this.accounts = accounts;
         this.primary = primary;
@@ -50,22 +54,22 @@ class AddressErasure implements AccountClosingStep {
                 .filter(account -> account.emailVerifiedAt() != null)
                 .map(AccountView::email)
                 .flatMap(EmailAddress::parse)
-                .ifPresent(address -> primary.call(connection -> forget(connection, address)));
+                .ifPresent(address -> primary.call(connection -> erase(connection, address)));
     }
 
-    private int forget(Connection connection, EmailAddress address) throws SQLException {
+    private int erase(Connection connection, EmailAddress address) throws SQLException {
         Instant now = clock.instant();
         String mailbox = address.mailbox();
         List<UUID> invitations = Sql.of(INVITATIONS).with(mailbox).ids(connection);
         for (UUID invitation : invitations) {
-            Sql.of(FORGET_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
+            Sql.of(ERASE_IN_LINKS).with(now).add("subject_id = ?", invitation).update(connection);
         }
-        details.forget(invitations);
+        details.deleteInAllSpaces(invitations);
         Sql.of(REVOKE).with(now, mailbox).update(connection);
-        Sql.of(FORGET_INVITATIONS).with(mailbox).update(connection);
+        Sql.of(ERASE_IN_INVITATIONS).with(mailbox).update(connection);
         // Erase links requested before an account had the address. Links of other accounts stay,
         // because one of them may be needed to recover a stolen account.
-        return Sql.of(FORGET_LINKS)
+        return Sql.of(ERASE_IN_LINKS)
                 .with(now)
                 .add("account_id IS NULL AND address IN (?, ?)", address.text(), address.key())
                 .update(connection);

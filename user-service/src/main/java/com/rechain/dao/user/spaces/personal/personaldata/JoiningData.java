@@ -86,7 +86,8 @@ class JoiningData implements PersonalData {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        String mailbox = accounts.own(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
+        String mailbox =
+                accounts.findOwn(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
         document.list("invitations", invitations(personId, mailbox));
         document.list("joinRequests", requests(personId));
         document.list("removals", removals(personId));

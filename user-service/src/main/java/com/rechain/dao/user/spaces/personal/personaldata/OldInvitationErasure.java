@@ -3,8 +3,8 @@ package com.rechain.dao.user.spaces.personal.personaldata;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -20,12 +20,12 @@ class OldInvitationErasure {
     private static final Duration RETENTION = Duration.ofDays(90);
     // Each run scans only this window of expiry dates; older invitations are skipped.
     private static final Duration SCAN_WINDOW = Duration.ofDays(30);
-    private static final String FORGET =
+    private static final String ERASE_ADDRESSES =
             """
             UPDATE invitation i SET address = '', mailbox = '', invitee_name = NULL
             WHERE expires_at > ? AND expires_at <= ? AND mailbox <> '' AND NOT %s LIMIT 1000\
             """
-                    .formatted(KeptMemberships.IS_KEEPING);
+                    .formatted(ReservedMemberships.RESERVES_MEMBERSHIP);
 
     private static final String WITH_DETAILS =
             """
@@ -36,9 +36,10 @@ class OldInvitationErasure {
     private final DueWork work;
     private final Primary primary;
     private final Clock clock;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
 
-    OldInvitationErasure(Primary primary, Clock clock, DueWork work, RegisterDetails details) {
+    OldInvitationErasure(
+            Primary primary, Clock clock, DueWork work, MemberDetailsRepository details) {
         this.details = details;
         this.work = work;
         this.primary = primary;
@@ -50,15 +51,15 @@ class OldInvitationErasure {
     void forget() {
         Instant until = clock.instant().minus(RETENTION);
         // Work in batches, so that locks are held only briefly.
-        work.drain(() -> forget(until) + forgetDetails(until) > 0);
+        work.drain(() -> forget(until) + eraseDetails(until) > 0);
     }
 
     private int forget(Instant until) {
-        return primary.call(Sql.of(FORGET).with(until.minus(SCAN_WINDOW), until)::update);
+        return primary.call(Sql.of(ERASE_ADDRESSES).with(until.minus(SCAN_WINDOW), until)::update);
     }
 
-    private int forgetDetails(Instant until) {
-        return details.forget(
+    private int eraseDetails(Instant until) {
+        return details.deleteInAllSpaces(
                 primary.call(Sql.of(WITH_DETAILS).with(until.minus(SCAN_WINDOW), until)::ids));
     }
 }

@@ -11,7 +11,7 @@ import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.io.IOException;
 import java.sql.ResultSet;
@@ -36,11 +36,11 @@ class RegisterData implements PersonalData, AccountClosingStep {
             AND (space_id, person_id) > (?, ?) ORDER BY space_id, person_id LIMIT 500\
             """;
 
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
     private final AccountReads accounts;
     private final Primary primary;
 
-    RegisterData(RegisterDetails details, AccountReads accounts, Primary primary) {
+    RegisterData(MemberDetailsRepository details, AccountReads accounts, Primary primary) {
         this.details = details;
         this.accounts = accounts;
         this.primary = primary;
@@ -65,7 +65,8 @@ class RegisterData implements PersonalData, AccountClosingStep {
 
     @Override
     public void write(UUID personId, PersonalDataDocument document) throws IOException {
-        String mailbox = accounts.own(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
+        String mailbox =
+                accounts.findOwn(personId).flatMap(AccountView::confirmedMailbox).orElse(null);
         PageQuery<OwnEntry> entries =
                 (connection, last) ->
                         Sql.of(ENTRIES)
@@ -82,6 +83,6 @@ class RegisterData implements PersonalData, AccountClosingStep {
         List<UUID> ids =
                 new ArrayList<>(primary.call(Sql.of(INVITATIONS).with(accountId, accountId)::ids));
         ids.add(accountId);
-        details.forget(ids);
+        details.deleteInAllSpaces(ids);
     }
 }

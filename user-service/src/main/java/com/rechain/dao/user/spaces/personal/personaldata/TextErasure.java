@@ -38,10 +38,10 @@ class TextErasure implements AccountClosingStep {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(connection -> forget(connection, accountId));
+        primary.call(connection -> erase(connection, accountId));
     }
 
-    private static int forget(Connection connection, UUID accountId) throws SQLException {
+    private static int erase(Connection connection, UUID accountId) throws SQLException {
         Sql.of(ERASE_MESSAGES).with(accountId).update(connection);
         Sql.of(ERASE_REASONS).with(accountId).update(connection);
         deleteResponses(connection, Sql.of(RESPONSES).with(accountId));

@@ -19,5 +19,5 @@ sealed interface PutDelegationsOutcome {
 
     record DelegatesNotMembers(List<UUID> delegateIds) implements PutDelegationsOutcome {}
 
-    record TooManyScopes(int most) implements PutDelegationsOutcome {}
+    record TooManyScopes(int max) implements PutDelegationsOutcome {}
 }

@@ -61,10 +61,10 @@ final class DelegationExplanation {
                 amount.toString(),
                 live.since(),
                 live.expiresAt(),
-                amount.signum() > 0 ? null : why(live, amounts, query));
+                amount.signum() > 0 ? null : zeroReason(live, amounts, query));
     }
 
-    private static NoAmount why(
+    private static NoAmount zeroReason(
             LiveDelegation live, Map<LiveDelegation, BigInteger> amounts, Query query) {
         if (!query.occasion().scopes().contains(live.delegation().scope())) {
             return NoAmount.OTHER_SCOPE;

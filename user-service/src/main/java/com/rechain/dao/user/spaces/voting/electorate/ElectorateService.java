@@ -6,8 +6,8 @@ import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
-import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightCheckpoint;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.voting.electorate.ElectorateOutcome.Exported;
 import com.rechain.dao.user.spaces.voting.electorate.ElectorateOutcome.NotYet;
@@ -79,7 +79,7 @@ public class ElectorateService {
     public Weight weight(UUID spaceId, UUID accountId, Instant at) {
         ledger.settle(spaceId, at);
         return primary.call(c -> WeightLedger.at(c, spaceId, accountId, at))
-                .map(Checkpoint::weight)
+                .map(WeightCheckpoint::weight)
                 .orElse(Weight.ZERO);
     }
 

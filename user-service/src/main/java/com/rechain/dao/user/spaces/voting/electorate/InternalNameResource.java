@@ -34,6 +34,6 @@ public class InternalNameResource {
     @Operation(hidden = true)
     public Response names(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid NamesRequest request) {
-        return Response.ok(names.of(spaceId, request.ids())).build();
+        return Response.ok(names.findNames(spaceId, request.ids())).build();
     }
 }

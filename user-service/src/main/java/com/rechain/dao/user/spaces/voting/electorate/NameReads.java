@@ -41,7 +41,7 @@ class NameReads {
     record Name(UUID id, String name) {}
 
     /** Leaves out closed accounts, and invitations without a name. */
-    List<Name> of(UUID spaceId, List<UUID> ids) {
+    List<Name> findNames(UUID spaceId, List<UUID> ids) {
         return Stream.of(Sql.of(ACCOUNTS), Sql.of(INVITED).with(spaceId))
                 .map(query -> query.add(Sql.marks(ids.size()), ids.toArray()))
                 .flatMap(query -> reads.read(c -> query.list(c, NameReads::read)).stream())

@@ -3,8 +3,8 @@ package com.rechain.dao.user.spaces.voting.electorate;
 import com.rechain.dao.platform.storage.replica.ReplicaReads;
 import com.rechain.dao.tally.power.Occasion;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
-import com.rechain.dao.user.spaces.core.weight.Checkpoint;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.core.weight.WeightCheckpoint;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.core.weight.WeightSource;
@@ -38,9 +38,9 @@ public class PowerReads implements VotingPower {
 
     private static PowerView read(Connection connection, Query query, boolean explain)
             throws SQLException {
-        Optional<Checkpoint> checkpoint =
+        Optional<WeightCheckpoint> checkpoint =
                 WeightLedger.at(connection, query.spaceId(), query.accountId(), query.at());
-        Weight weight = checkpoint.map(Checkpoint::weight).orElse(Weight.ZERO);
+        Weight weight = checkpoint.map(WeightCheckpoint::weight).orElse(Weight.ZERO);
         int decimals = WeightScaleRows.at(connection, query.spaceId(), query.at()).decimals();
         return new PowerView(
                 query.spaceId(),
@@ -61,7 +61,7 @@ public class PowerReads implements VotingPower {
                 DelegationExplanation.received(connection, query));
     }
 
-    private static List<Source> sources(Optional<Checkpoint> checkpoint) {
+    private static List<Source> sources(Optional<WeightCheckpoint> checkpoint) {
         return checkpoint
                 .map(line ->
                         new Source(line.source(), line.weight(), line.effectiveAt(), line.setBy()))
@@ -69,7 +69,7 @@ public class PowerReads implements VotingPower {
                 .toList();
     }
 
-    private static @Nullable ZeroReason zeroReason(Optional<Checkpoint> checkpoint) {
+    private static @Nullable ZeroReason zeroReason(Optional<WeightCheckpoint> checkpoint) {
         if (checkpoint.isEmpty()) {
             return ZeroReason.NOT_A_MEMBER;
         }

@@ -5,7 +5,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
-import com.rechain.dao.user.spaces.core.limit.SpaceTerms;
+import com.rechain.dao.user.spaces.core.limit.SpaceRestrictions;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.weight.WeightScaleRows;
 import com.rechain.dao.user.spaces.governance.settings.ScaledSettings;
@@ -47,7 +47,7 @@ public class PublishingService {
 
     /** The facts for {@code question}; empty if there is no such space. */
     Optional<PublishingFacts> facts(UUID spaceId, PublishingQuestion question) {
-        SpaceTerms terms = limits.find(spaceId).orElse(null);
+        SpaceRestrictions terms = limits.find(spaceId).orElse(null);
         if (terms == null) {
             return Optional.empty();
         }
@@ -69,7 +69,7 @@ public class PublishingService {
 
     private PublishingFacts facts(
             SettingsView present,
-            SpaceTerms terms,
+            SpaceRestrictions terms,
             WeightScale scale,
             PublishingQuestion question) {
         UUID spaceId = present.spaceId();

@@ -71,8 +71,8 @@ class HallTest {
         return new Client(form.formatted(number), "");
     }
 
-    private SharedAttempts withoutRedis() {
-        return new SharedAttempts(null, config) {
+    private RedisAttemptCounter withoutRedis() {
+        return new RedisAttemptCounter(null, config) {
             @Override
             boolean isPaused() {
                 return true;

@@ -37,7 +37,7 @@ class SharedAttemptsIT {
 
     @Inject LoginConfig config;
 
-    private SharedAttempts attempts;
+    private RedisAttemptCounter attempts;
 
     @BeforeAll
     static void startTheCluster() {
@@ -56,7 +56,7 @@ class SharedAttemptsIT {
 
     @BeforeEach
     void countOnTheCluster() {
-        attempts = new SharedAttempts(redis, config);
+        attempts = new RedisAttemptCounter(redis, config);
     }
 
     @Test

@@ -43,7 +43,7 @@ class SignInLoadIT {
 
     @Inject HashPool pool;
     @Inject PasswordConfig config;
-    @Inject SharedAttempts attempts;
+    @Inject RedisAttemptCounter attempts;
     @Inject MeterRegistry metrics;
     @Inject CredentialService credentials;
     @Inject AgroalDataSource primary;

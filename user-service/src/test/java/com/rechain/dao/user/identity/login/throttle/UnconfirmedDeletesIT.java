@@ -27,7 +27,7 @@ class UnconfirmedDeletesIT {
 
     BackingServices backing;
 
-    @Inject SharedAttempts attempts;
+    @Inject RedisAttemptCounter attempts;
     @Inject LoginThrottle throttle;
 
     @Test
@@ -78,7 +78,7 @@ class UnconfirmedDeletesIT {
         backing.redis().pause();
         try {
             for (int i = 0; i < 1_000; i++) {
-                throttle.takeBack(throttle.attempt(anAddress(), flood));
+                throttle.rollBack(throttle.attempt(anAddress(), flood));
             }
             attempts.delete(List.of(AttemptDelete.all(succeeded)));
         } finally {

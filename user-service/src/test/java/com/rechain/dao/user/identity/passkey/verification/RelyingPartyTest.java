@@ -2,7 +2,7 @@ package com.rechain.dao.user.identity.passkey.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.rechain.dao.user.shared.web.PublicAddress;
+import com.rechain.dao.user.shared.web.PlatformUrl;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +17,7 @@ class RelyingPartyTest {
         "http://dao.localhost:8080, dao.localhost, http://dao.localhost:8080"
     })
     void passkeysBelongToTheNameOfThePublicAddress(String url, String id, String origin) {
-        assertThat(RelyingParty.at(new PublicAddress(url))).contains(new RelyingParty(id, origin));
+        assertThat(RelyingParty.at(new PlatformUrl(url))).contains(new RelyingParty(id, origin));
     }
 
     @ParameterizedTest
@@ -33,6 +33,6 @@ class RelyingPartyTest {
                 "dao.example.org"
             })
     void thereAreNoneWhereBrowsersRefuseThem(String url) {
-        assertThat(RelyingParty.at(new PublicAddress(url))).isEmpty();
+        assertThat(RelyingParty.at(new PlatformUrl(url))).isEmpty();
     }
 }

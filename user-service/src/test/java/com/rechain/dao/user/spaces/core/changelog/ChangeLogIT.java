@@ -12,7 +12,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.spaces.members.membership.DecidedRoles;
+import com.rechain.dao.user.spaces.members.membership.ProposalRoleGrants;
 import com.rechain.dao.user.support.FreshReads;
 import com.rechain.dao.user.support.Person;
 import com.rechain.dao.user.support.SpaceSettings;
@@ -36,7 +36,7 @@ class ChangeLogIT {
 
     BackingServices backing;
 
-    @Inject DecidedRoles decided;
+    @Inject ProposalRoleGrants decided;
     @Inject Primary primary;
 
     private Person owner;

@@ -15,35 +15,35 @@ class MemberQuotaTest {
 
     @Test
     void aShareOfTheFreePlacesIsGivenAway() {
-        assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isFalse();
 
         places.reserveShare(SPACE, 5_000, 4_800, NOW);
 
-        assertThat(places.take(SPACE, 5_000, NOW)).isTrue();
-        assertThat(places.take(SPACE, 5_000, NOW)).isTrue();
-        assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isTrue();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isTrue();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isFalse();
     }
 
     @Test
     void nearTheLimitTheMembersAreCountedEachTime() {
         places.reserveShare(SPACE, 5_000, 4_901, NOW);
 
-        assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isFalse();
     }
 
     @Test
     void smallSpacesAreCountedEachTime() {
         places.reserveShare(SPACE, 5_000, 999, NOW);
 
-        assertThat(places.take(SPACE, 5_000, NOW)).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW)).isFalse();
     }
 
     @Test
     void aShareEndsAfterAMinuteAndWithItsLimit() {
         places.reserveShare(SPACE, 5_000, 1_000, NOW);
-        assertThat(places.take(SPACE, 5_000, NOW.plusSeconds(60))).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 5_000, NOW.plusSeconds(60))).isFalse();
 
         places.reserveShare(SPACE, 5_000, 1_000, NOW);
-        assertThat(places.take(SPACE, 1_000, NOW)).isFalse();
+        assertThat(places.tryTakeSlot(SPACE, 1_000, NOW)).isFalse();
     }
 }

@@ -14,7 +14,7 @@ class MembershipStateTest {
 
         assertThat(
                         MembershipState.of(
-                                state.announced().name(),
+                                state.activeOrLeft().name(),
                                 exclusion == null ? null : exclusion.name()))
                 .isEqualTo(state);
     }

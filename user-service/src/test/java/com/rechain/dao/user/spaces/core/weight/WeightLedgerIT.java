@@ -58,7 +58,8 @@ class WeightLedgerIT {
     }
 
     private void append(UUID space, UUID member, Instant at, Weight weight) {
-        Checkpoint checkpoint = new Checkpoint(member, at, weight, WeightSource.SET, member);
+        WeightCheckpoint checkpoint =
+                new WeightCheckpoint(member, at, weight, WeightSource.SET, member);
         QuarkusTransaction.requiringNew().run(() -> ledger.append(space, at, List.of(checkpoint)));
     }
 

@@ -22,8 +22,8 @@ import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
 import com.rechain.dao.user.support.InternalApi;
 import com.rechain.dao.user.support.Person;
@@ -191,7 +191,7 @@ class WeightDecimalsIT {
                 .body("code", equalTo("weight-decimals-in-use"))
                 .body("number", equalTo(7));
 
-        proposals.goAway();
+        proposals.startOutage();
         change(Map.of("weightDecimals", 2)).statusCode(503);
         change(Map.of("weightUnit", "shares")).statusCode(200);
     }
@@ -254,7 +254,7 @@ class WeightDecimalsIT {
         Invitee ida =
                 Invitee.Address.of(
                         EmailAddress.parse(Person.newHandle() + "@example.org").orElseThrow());
-        Offer offer = new Offer(SpaceRole.MEMBER, Weight.ONE, "");
+        InvitationOffer offer = new InvitationOffer(SpaceRole.MEMBER, Weight.ONE, "");
 
         Future<ValidatableResponse> changed =
                 QuarkusTransaction.requiringNew()

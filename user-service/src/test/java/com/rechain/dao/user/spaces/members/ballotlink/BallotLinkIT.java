@@ -120,7 +120,7 @@ class BallotLinkIT {
         isClosed(token, "EXPIRED");
         endsIn(Duration.ofMinutes(-1));
         isClosed(token, "EXPIRED");
-        proposals.goAway();
+        proposals.startOutage();
         open(proposal, token).then().statusCode(503);
     }
 

@@ -7,7 +7,7 @@ import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.notNullValue;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.user.support.Person;
 import io.quarkus.test.junit.QuarkusTest;
@@ -33,7 +33,7 @@ class DirectoryIT {
                 .get("/api/v1/spaces/{slug}/overview", slug)
                 .then()
                 .statusCode(200)
-                .header("Cache-Control", Caching.FOR_THE_CALLER)
+                .header("Cache-Control", CacheControlValues.FOR_THE_CALLER)
                 .body("space.id", equalTo(space.toString()))
                 .body(
                         "settings",
@@ -43,7 +43,7 @@ class DirectoryIT {
         fresh().get("/api/v1/spaces/{id}/overview", space)
                 .then()
                 .statusCode(200)
-                .header("Cache-Control", Caching.FOR_EVERYONE)
+                .header("Cache-Control", CacheControlValues.FOR_EVERYONE)
                 .header("Cache-Tag", "space:" + space)
                 .body("membership", equalTo(null));
         fresh().get("/api/v1/spaces/{id}/overview", ada.founds("PRIVATE")).then().statusCode(404);

@@ -6,19 +6,19 @@ import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.time.ExponentialBackoff;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.BoxPublished;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.VoteChanges;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
 import com.rechain.dao.voting.box.electorate.freeze.source.MemberWeights;
 import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource;
 import com.rechain.dao.voting.box.electorate.freeze.source.WeightSource.Recovery;
-import com.rechain.dao.voting.box.kind.FreezeLane;
-import com.rechain.dao.voting.box.kind.PerKind;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
+import com.rechain.dao.voting.box.kind.StepByVoteKind;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Instance;
@@ -39,8 +39,8 @@ public class ElectorateFreezer {
     private static final Logger LOG = Logger.getLogger(ElectorateFreezer.class);
 
     private final Primary primary;
-    private final PerKind<WeightSource> sources;
-    private final Boxes boxes;
+    private final StepByVoteKind<WeightSource> sources;
+    private final BallotBoxes boxes;
     private final ElectorateWriter.Context writerContext;
     private final ElectorateConfig config;
     private final ExponentialBackoff backoff;
@@ -52,7 +52,7 @@ public class ElectorateFreezer {
             Primary primary,
             Instance<WeightSource> sources,
             MemberWeights members,
-            Boxes boxes,
+            BallotBoxes boxes,
             Outbox outbox,
             SecretVoteSetup elections,
             ElectorateConfig config,
@@ -61,7 +61,7 @@ public class ElectorateFreezer {
             Invalidations invalidations) {
         this.invalidations = invalidations;
         this.primary = primary;
-        this.sources = new PerKind<>(sources, members);
+        this.sources = new StepByVoteKind<>(sources, members);
         this.boxes = boxes;
         this.writerContext =
                 new ElectorateWriter.Context(primary, outbox, elections, config, clock);
@@ -74,10 +74,10 @@ public class ElectorateFreezer {
     }
 
     /** Tries to freeze the most overdue electorates; returns whether more may be due. */
-    public boolean freezeSome(FreezeLane lane) {
-        List<Lease> due =
+    public boolean freezeSome(FreezeQueue lane) {
+        List<FreezeLease> due =
                 primary.call(connection -> LeaseRows.due(connection, lane, clock.instant()));
-        for (Lease lease : due) {
+        for (FreezeLease lease : due) {
             if (takeLease(lease)) {
                 attempt(lease);
             }
@@ -88,8 +88,8 @@ public class ElectorateFreezer {
     /** Tries to freeze the electorate of a new box, unless that has been tried before. */
     public void freezeNew(BoxPublished published) {
         Box box = published.box();
-        Lease lease =
-                new Lease(
+        FreezeLease lease =
+                new FreezeLease(
                         box.proposalId(),
                         box.spaceId(),
                         Ids.next(),
@@ -97,18 +97,18 @@ public class ElectorateFreezer {
                         1,
                         published.weightDecimals());
         if (takeLease(lease)) {
-            boxes.keep(box);
+            boxes.addToCache(box);
             attempt(lease);
         }
     }
 
-    private boolean takeLease(Lease lease) {
+    private boolean takeLease(FreezeLease lease) {
         Instant now = clock.instant();
         return primary.call(
                 connection -> LeaseRows.take(connection, lease, now, now.plus(config.lease())));
     }
 
-    private void attempt(Lease lease) {
+    private void attempt(FreezeLease lease) {
         try {
             Box box = box(lease);
             WeightSource weights = sources.of(box.kind());
@@ -125,7 +125,7 @@ public class ElectorateFreezer {
         }
     }
 
-    private void freeze(Lease lease, Box box, WeightSource weights) {
+    private void freeze(FreezeLease lease, Box box, WeightSource weights) {
         try {
             new ElectorateWriter(lease, box, writerContext)
                     .freeze(weights)
@@ -149,7 +149,7 @@ public class ElectorateFreezer {
         }
     }
 
-    private void cancel(Lease lease, Box box, Failure failure) {
+    private void cancel(FreezeLease lease, Box box, Failure failure) {
         new ElectorateWriter(lease, box, writerContext).cancel(failure);
         LOG.warnf(
                 "The vote on proposal %s is canceled before it opens: %s",
@@ -157,12 +157,12 @@ public class ElectorateFreezer {
         announceChange(box, "canceled");
     }
 
-    private void releaseLease(Lease lease, Duration wait, @Nullable WaitingFor reason) {
+    private void releaseLease(FreezeLease lease, Duration wait, @Nullable WaitingFor reason) {
         Instant next = clock.instant().plus(wait);
         primary.call(connection -> LeaseRows.release(connection, lease, next, reason));
     }
 
-    private Box box(Lease lease) {
+    private Box box(FreezeLease lease) {
         return boxes.find(lease.proposalId())
                 .orElseThrow(() ->
                         new IllegalStateException("the proposal has an electorate but no box"));
@@ -173,7 +173,7 @@ public class ElectorateFreezer {
         countOutcome(outcome);
     }
 
-    private void logFailure(Lease lease, RuntimeException cause) {
+    private void logFailure(FreezeLease lease, RuntimeException cause) {
         LOG.warnf(
                 "Failed to freeze the electorate of proposal %s; will retry: %s",
                 lease.proposalId(), cause.toString());

@@ -3,7 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.tally.record.VoteRecord;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -23,11 +23,11 @@ record ElectorateReady(
     static final String TYPE = "electorate.ready.v1";
 
     static ElectorateReady of(
-            Lease lease, ElectorateTotals totals, WeightScale scale, Instant now) {
+            FreezeLease lease, ElectorateTotals totals, WeightScale scale, Instant now) {
         return new ElectorateReady(
                 lease.proposalId(),
                 lease.spaceId(),
-                lease.takenAt(),
+                lease.weightsAsOf(),
                 totals.voters(),
                 totals.totalWeight().toString(),
                 scale.decimals(),

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.voting.box.BoxPublished;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseRows;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -37,8 +37,8 @@ public class ElectorateScheduler {
         this.freezer = freezer;
 
         this.clock = clock;
-        members = new Worker(FreezeLane.MEMBERS);
-        tokenHolders = new Worker(FreezeLane.HOLDERS);
+        members = new Worker(FreezeQueue.MEMBERS);
+        tokenHolders = new Worker(FreezeQueue.HOLDERS);
     }
 
     @Scheduled(
@@ -69,10 +69,10 @@ public class ElectorateScheduler {
 
     private final class Worker {
         private final AtomicBoolean running = new AtomicBoolean();
-        private final FreezeLane lane;
+        private final FreezeQueue lane;
         private final BooleanSupplier isDue;
 
-        Worker(FreezeLane lane) {
+        Worker(FreezeQueue lane) {
             this.lane = lane;
             isDue = work.watch("electorates of " + lane, now -> LeaseRows.anyDue(lane, now));
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ElectorateTotals {
     private final MerkleTree tree = new MerkleTree();
     private BigInteger totalWeight = BigInteger.ZERO;
-    private long proxies;
+    private long votersWithoutOwnWeight;
     private @Nullable UUID last;
 
     /** The ids of the voters, up to the maximum size of a secret vote. */
@@ -50,7 +50,7 @@ final class ElectorateTotals {
         }
         totalWeight = totalWeight.add(voter.ownWeight());
         if (voter.ownWeight().signum() == 0) {
-            proxies++;
+            votersWithoutOwnWeight++;
         }
     }
 
@@ -63,7 +63,7 @@ final class ElectorateTotals {
     }
 
     long votersWithoutOwnWeight() {
-        return proxies;
+        return votersWithoutOwnWeight;
     }
 
     BigInteger totalWeight() {

@@ -9,7 +9,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation;
 import com.rechain.dao.voting.box.BoxCancellation.Failure;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeasedWrites;
 import com.rechain.dao.voting.box.electorate.freeze.source.ElectorateSink;
@@ -34,7 +34,7 @@ import java.util.UUID;
  * electorate as READY, opens the box and appends the event. Use a new writer for each attempt.
  */
 final class ElectorateWriter implements ElectorateSink {
-    private final Lease lease;
+    private final FreezeLease lease;
     private final Box box;
     private final UUID proposalId;
     private final Context context;
@@ -50,7 +50,7 @@ final class ElectorateWriter implements ElectorateSink {
             ElectorateConfig config,
             Clock clock) {}
 
-    ElectorateWriter(Lease lease, Box box, Context context) {
+    ElectorateWriter(FreezeLease lease, Box box, Context context) {
         this.lease = lease;
         this.box = box;
         this.context = context;
@@ -200,7 +200,7 @@ final class ElectorateWriter implements ElectorateSink {
         if (!source.invitees().isEmpty()) {
             FrozenInviteeRows.markHasInvitees(connection, proposalId);
         }
-        if (!BoxRows.begin(connection, proposalId, votersListed)) {
+        if (!BoxRows.markOpen(connection, proposalId, votersListed)) {
             throw new LeaseLostException(proposalId);
         }
     }

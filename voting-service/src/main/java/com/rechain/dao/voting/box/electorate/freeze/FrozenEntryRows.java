@@ -3,7 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze;
 import com.rechain.dao.platform.domain.weight.WeightScale;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import com.rechain.dao.voting.box.electorate.freeze.lease.LeaseLostException;
 import com.rechain.dao.voting.box.electorate.store.AddressColumn;
 import com.rechain.dao.voting.box.electorate.store.ElectorateBlock;
@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The SQL that writes the entries of an electorate and marks it as READY. */
 final class FrozenEntryRows {
-    private static final String READY =
+    private static final String MARK_READY =
             """
             UPDATE electorate SET state = 'READY', voters = ?, total_weight = ?, merkle_root = ?, ready_at = ?,
                 weight_decimals = ?, weight_unit = ?, proxies = ?, lease_owner = NULL, lease_until = NULL
             WHERE proposal_id = ? AND lease_owner = ? AND state = 'WAITING'\
             """;
 
-    private static final String BLOCK =
+    private static final String SET_BLOCK =
             "UPDATE electorate SET block_number = ?, block_hash = ?, block_time = ? WHERE proposal_id = ?";
     private static final String CLEAR =
             "DELETE FROM electorate_entry WHERE proposal_id = ? ORDER BY voter_id LIMIT ?";
@@ -67,13 +67,13 @@ final class FrozenEntryRows {
      */
     static int markReady(
             Connection connection,
-            Lease lease,
+            FreezeLease lease,
             ElectorateTotals totals,
             WeightScale scale,
             Instant now)
             throws SQLException {
         int changed =
-                Sql.of(READY)
+                Sql.of(MARK_READY)
                         .with(totals.voters(), totals.totalWeight().toString(), totals.merkleRoot())
                         .with(now, scale.decimals(), scale.unit())
                         .with(totals.votersWithoutOwnWeight(), lease.proposalId(), lease.owner())
@@ -86,7 +86,7 @@ final class FrozenEntryRows {
 
     static void setBlock(Connection connection, UUID proposalId, ElectorateBlock block)
             throws SQLException {
-        Sql.of(BLOCK)
+        Sql.of(SET_BLOCK)
                 .with(block.number(), block.hash(), block.time(), proposalId)
                 .update(connection);
     }

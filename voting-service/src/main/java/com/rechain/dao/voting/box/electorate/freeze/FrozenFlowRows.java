@@ -24,7 +24,8 @@ final class FrozenFlowRows {
     private static final String CLEAR = "DELETE FROM electorate_flow WHERE proposal_id = ? LIMIT ?";
     private static final String CLEAR_VIA =
             "DELETE FROM electorate_flow_via WHERE proposal_id = ? LIMIT ?";
-    private static final String DELEGATED = "UPDATE box SET delegated = TRUE WHERE proposal_id = ?";
+    private static final String MARK_DELEGATED =
+            "UPDATE box SET delegated = TRUE WHERE proposal_id = ?";
 
     private FrozenFlowRows() {}
 
@@ -62,6 +63,6 @@ final class FrozenFlowRows {
     }
 
     static void markDelegated(Connection connection, UUID proposalId) throws SQLException {
-        Sql.of(DELEGATED).with(proposalId).update(connection);
+        Sql.of(MARK_DELEGATED).with(proposalId).update(connection);
     }
 }

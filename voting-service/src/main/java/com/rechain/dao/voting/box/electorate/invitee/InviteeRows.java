@@ -57,7 +57,7 @@ public final class InviteeRows {
             "INSERT IGNORE INTO electorate_entry (proposal_id, voter_id, own_weight, leaf_hash) VALUES (?, ?, ?, ?)";
     private static final String CLAIM =
             "UPDATE electorate_invitee SET voter_id = ? WHERE proposal_id = ? AND invitee_id = ?";
-    private static final String OF_VOTER =
+    private static final String INVITEE_ID_OF_VOTER =
             "SELECT invitee_id FROM electorate_invitee WHERE proposal_id = ? AND voter_id = ? LIMIT 1";
 
     private InviteeRows() {}
@@ -71,7 +71,7 @@ public final class InviteeRows {
     record Invitee(
             UUID proposalId, UUID spaceId, UUID id, boolean isClaimed, boolean isReaddressed) {}
 
-    private record Locked(BigInteger weight, boolean isClaimed) {}
+    private record LockedInvitation(BigInteger weight, boolean isClaimed) {}
 
     /** The invitees of open votes that match these accepted invitations. */
     static List<Invitee> byInvitations(
@@ -135,13 +135,15 @@ public final class InviteeRows {
         if (Sql.of(LOCK_BOX_SHARED).with(proposalId).ids(connection).isEmpty()) {
             return false;
         }
-        List<Locked> rows =
+        List<LockedInvitation> rows =
                 Sql.of(LOCK)
                         .with(proposalId, invitee.id())
                         .list(
                                 connection,
-                                row -> new Locked(Columns.number(row, 1), row.getBytes(2) != null));
-        if (rows.stream().anyMatch(Locked::isClaimed)) {
+                                row ->
+                                        new LockedInvitation(
+                                                Columns.number(row, 1), row.getBytes(2) != null));
+        if (rows.stream().anyMatch(LockedInvitation::isClaimed)) {
             return false;
         }
         BigInteger weight = rows.getFirst().weight();
@@ -163,7 +165,7 @@ public final class InviteeRows {
     /** The id under which a voter was frozen; empty if the voter was a member at the start. */
     public static Optional<UUID> inviteeOf(Connection connection, UUID proposalId, UUID voterId)
             throws SQLException {
-        return Sql.of(OF_VOTER)
+        return Sql.of(INVITEE_ID_OF_VOTER)
                 .with(proposalId, voterId)
                 .first(connection, row -> Columns.id(row, 1));
     }

@@ -7,9 +7,9 @@ import com.rechain.dao.platform.domain.userservice.UserServiceClient;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.Boxes;
 import com.rechain.dao.voting.box.electorate.invitee.InviteeRows.Invitee;
 import com.rechain.dao.voting.box.electorate.store.VoterSpaceRows;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -32,7 +32,7 @@ public class InviteeService {
 
     private final UserServiceClient users;
     private final ElectorateApi spaces;
-    private final Boxes boxes;
+    private final BallotBoxes boxes;
     private final Primary primary;
     private final PrimaryFirstReads reads;
     private final Clock clock;
@@ -40,7 +40,7 @@ public class InviteeService {
     InviteeService(
             UserServiceClient users,
             @RestClient ElectorateApi spaces,
-            Boxes boxes,
+            BallotBoxes boxes,
             Primary primary,
             PrimaryFirstReads reads,
             Clock clock) {

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.voting.box.ballot.Receipt;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.RecordedCast;
 
 /**
  * The event ballot.cast-by-link.v1: a ballot was cast through a personal link in a mail. It
@@ -19,7 +19,7 @@ final class BallotCastByLink {
 
     private BallotCastByLink() {}
 
-    static OutboxMessage of(Recorded ballot) {
+    static OutboxMessage of(RecordedCast ballot) {
         Receipt receipt = ballot.receipt();
         SubmittedBallot cast = ballot.cast();
         return new OutboxMessage(

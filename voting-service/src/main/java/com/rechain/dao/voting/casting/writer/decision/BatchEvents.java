@@ -2,7 +2,7 @@ package com.rechain.dao.voting.casting.writer.decision;
 
 import com.rechain.dao.platform.background.event.outbox.OutboxMessage;
 import com.rechain.dao.platform.id.Ids;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.RecordedCast;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +16,8 @@ public final class BatchEvents {
     public static List<OutboxMessage> of(BatchPlan plan) {
         List<OutboxMessage> events = new ArrayList<>(plan.recorded().size());
         plan.recorded().forEach(ballot -> events.add(recorded(ballot)));
-        plan.overrides().ballots().forEach(ballot -> events.add(reweighted(ballot)));
-        for (Recorded ballot : plan.recorded()) {
+        plan.overrides().reweightedBallots().forEach(ballot -> events.add(reweighted(ballot)));
+        for (RecordedCast ballot : plan.recorded()) {
             if (ballot.cast().byLink() && ballot.cast().box().kind().confirmsLinkBallots()) {
                 events.add(BallotCastByLink.of(ballot));
             }
@@ -25,7 +25,7 @@ public final class BatchEvents {
         return events;
     }
 
-    private static OutboxMessage recorded(Recorded ballot) {
+    private static OutboxMessage recorded(RecordedCast ballot) {
         return new OutboxMessage(
                 Ids.next(),
                 BallotRecorded.TYPE,

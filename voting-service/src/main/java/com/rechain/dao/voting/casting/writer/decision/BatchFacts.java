@@ -24,7 +24,7 @@ public record BatchFacts(
         Map<UUID, BoxStatus> boxes,
         Map<BallotKey, BigInteger> weights,
         Map<BallotKey, CurrentBallot> current,
-        Map<KeyedRequest.Slot, UsedKey> keys,
+        Map<KeyedRequest.ScopedKey, UsedKey> keys,
         Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows) {
 
     /** The same facts with new ends for the given boxes. */

@@ -11,7 +11,7 @@ import com.rechain.dao.voting.box.ballot.CastOutcome.Replaced;
 import com.rechain.dao.voting.box.ballot.CastOutcome.Replayed;
 import com.rechain.dao.voting.box.ballot.CurrentBallot;
 import com.rechain.dao.voting.box.ballot.KeyedRequest;
-import com.rechain.dao.voting.box.ballot.KeyedRequest.Slot;
+import com.rechain.dao.voting.box.ballot.KeyedRequest.ScopedKey;
 import com.rechain.dao.voting.box.ballot.Receipt;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.casting.writer.decision.BatchFacts.UsedKey;
@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
 public final class BatchPlan {
 
     /** A ballot that will be recorded. */
-    public record Recorded(SubmittedBallot cast, Receipt receipt) {}
+    public record RecordedCast(SubmittedBallot cast, Receipt receipt) {}
 
     /**
      * The last ballot of a voter in this batch, which becomes the current one.
      *
      * @param replaces the revision that is current in the database, 0 if there is none
      */
-    public record Current(Receipt receipt, int replaces) {}
+    public record NewCurrentBallot(Receipt receipt, int replaces) {}
 
     /** A counter of the tally. Counters are locked in this order. */
     public record Counter(UUID proposalId, String choice) implements Comparable<Counter> {
@@ -52,18 +52,18 @@ public final class BatchPlan {
     }
 
     /** An idempotency key that this batch uses. */
-    public record Used(KeyedRequest request, String receipt) {}
+    public record IdempotencyKeyUse(KeyedRequest request, String receipt) {}
 
     private final BatchFacts facts;
     private final Map<BallotKey, CurrentBallot> ballots;
     private final Map<BallotKey, BigInteger> weights;
-    private final Map<Slot, UsedKey> keys;
+    private final Map<ScopedKey, UsedKey> keys;
     private final DelegationOverrides overrides;
     private final List<CastOutcome> outcomes = new ArrayList<>();
-    private final List<Recorded> recorded = new ArrayList<>();
-    private final Map<BallotKey, Current> currents = new LinkedHashMap<>();
+    private final List<RecordedCast> recorded = new ArrayList<>();
+    private final Map<BallotKey, NewCurrentBallot> currents = new LinkedHashMap<>();
     private final CounterChanges counters = new CounterChanges();
-    private final List<Used> used = new ArrayList<>();
+    private final List<IdempotencyKeyUse> used = new ArrayList<>();
 
     private BatchPlan(BatchFacts facts) {
         this.facts = facts;
@@ -81,7 +81,7 @@ public final class BatchPlan {
 
     private CastOutcome decide(SubmittedBallot cast) {
         KeyedRequest request = cast.request();
-        UsedKey before = request == null ? null : keys.get(request.slot());
+        UsedKey before = request == null ? null : keys.get(request.scopedKey());
         if (request != null && before != null) {
             return before.requestHash().equals(request.requestHash())
                     ? new Replayed(before.receipt())
@@ -122,8 +122,9 @@ public final class BatchPlan {
         Receipt receipt = Receipt.of(cast, revision, weight);
         CurrentBallot current = CurrentBallot.of(receipt);
         CurrentBallot stored = facts.current().get(cast.key());
-        recorded.add(new Recorded(cast, receipt));
-        currents.put(cast.key(), new Current(receipt, stored == null ? 0 : stored.revision()));
+        recorded.add(new RecordedCast(cast, receipt));
+        currents.put(
+                cast.key(), new NewCurrentBallot(receipt, stored == null ? 0 : stored.revision()));
         ballots.put(cast.key(), current);
         if (replaced != null) {
             counters.subtract(cast.box(), replaced);
@@ -165,8 +166,8 @@ public final class BatchPlan {
 
     private void recordKeyUse(@Nullable KeyedRequest request, String receipt) {
         if (request != null) {
-            keys.put(request.slot(), new UsedKey(request.requestHash(), receipt));
-            used.add(new Used(request, receipt));
+            keys.put(request.scopedKey(), new UsedKey(request.requestHash(), receipt));
+            used.add(new IdempotencyKeyUse(request, receipt));
         }
     }
 
@@ -175,11 +176,11 @@ public final class BatchPlan {
         return outcomes;
     }
 
-    public List<Recorded> recorded() {
+    public List<RecordedCast> recorded() {
         return recorded;
     }
 
-    public List<Current> currents() {
+    public List<NewCurrentBallot> newCurrentBallots() {
         return List.copyOf(currents.values());
     }
 
@@ -206,7 +207,7 @@ public final class BatchPlan {
         return overrides;
     }
 
-    public List<Used> used() {
+    public List<IdempotencyKeyUse> usedKeys() {
         return used;
     }
 }

@@ -44,16 +44,16 @@ public final class DelegationOverrides {
     }
 
     /** The flows that end, with the voter who ended each. */
-    public Map<FlowKey, UUID> flows() {
+    public Map<FlowKey, UUID> endedFlows() {
         return flows;
     }
 
-    public SortedMap<BallotKey, BigInteger> entries() {
+    public SortedMap<BallotKey, BigInteger> weightLosses() {
         return entries;
     }
 
     /** The ballots that lose weight, once for each loss. */
-    public List<BallotReweighted> ballots() {
+    public List<BallotReweighted> reweightedBallots() {
         return ballots;
     }
 }

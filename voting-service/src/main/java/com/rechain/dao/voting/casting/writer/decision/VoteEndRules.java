@@ -20,7 +20,7 @@ public record VoteEndRules(Box box, Eligibility eligible, Tally counted) {
      *
      * @param eligibleAfter the eligibility after the new ballots, including represented voters
      */
-    public Optional<WindowMoved.Reason> after(BatchPlan plan, Eligibility eligibleAfter) {
+    public Optional<WindowMoved.Reason> reasonToMove(BatchPlan plan, Eligibility eligibleAfter) {
         Tally tally = box.emptyTally();
         tally.merge(counted);
         plan.counters()

@@ -19,7 +19,7 @@ final class BallotQueue {
     private final BatchWriter writer;
     private final WriterMetrics metrics;
     private final BallotWriterConfig config;
-    private final Company batchingPolicy = new Company();
+    private final BatchWaitPolicy batchingPolicy = new BatchWaitPolicy();
     private final Thread thread;
     private volatile boolean stopping;
 
@@ -89,7 +89,9 @@ final class BallotQueue {
         while (batch.size() < config.batch()) {
             long age = System.nanoTime() - began;
             long wait =
-                    Math.max(lingerNanos - age, Company.nextWait(batch.size(), age, maxWaitNanos));
+                    Math.max(
+                            lingerNanos - age,
+                            BatchWaitPolicy.nextWait(batch.size(), age, maxWaitNanos));
             QueuedBallot next = queue.poll(wait, TimeUnit.NANOSECONDS);
             if (next == null) {
                 break;

@@ -75,7 +75,7 @@ public class BallotWriter {
     /** Casts a ballot. The response comes at the deadline at the latest. Never blocks. */
     public CompletionStage<CastResponse> cast(SubmittedBallot cast) {
         TraceStep step = tracing.resume("commit ballot", SpanKind.INTERNAL, cast.traceparent());
-        QueuedBallot queued = new QueuedBallot(cast.within(step), config.deadline(), step);
+        QueuedBallot queued = new QueuedBallot(cast.inTraceOf(step), config.deadline(), step);
         if (queue(cast).offer(queued)) {
             deadlines.watch(queued);
         } else {

@@ -99,7 +99,7 @@ final class BatchWriter {
                 unknown.getMessage());
         while (batch.stream().anyMatch(cast -> !cast.isLate())) {
             try {
-                Optional<BatchStore.Written> written = store.findWritten(unknown.plan());
+                Optional<BatchStore.CommittedBatch> written = store.findWritten(unknown.plan());
                 if (written.isPresent()) {
                     respond(batch, written.get());
                     return true;
@@ -126,7 +126,7 @@ final class BatchWriter {
         return batch.stream().map(QueuedBallot::cast).toList();
     }
 
-    private static void respond(List<QueuedBallot> batch, BatchStore.Written written) {
+    private static void respond(List<QueuedBallot> batch, BatchStore.CommittedBatch written) {
         for (int i = 0; i < batch.size(); i++) {
             batch.get(i).step().setAttribute("dao.batch.size", batch.size());
             batch.get(i).complete(new CastResponse(written.outcomes().get(i), written.freshness()));

@@ -77,7 +77,8 @@ final class BatchLockRows {
                         casts.stream().anyMatch(VoteEndMover::mayMoveTheEnd));
         List<BallotKey> delegated =
                 keys.stream().filter(key -> isDelegated(boxes.get(key.proposalId()))).toList();
-        Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows = LiveFlows.through(connection, delegated);
+        Map<BallotKey, List<FlowKey.LiveFlow>> liveFlows =
+                LiveFlowRows.findByVoter(connection, delegated);
         liveFlows.values().forEach(flows -> flows.forEach(flow -> keys.add(flow.target())));
         List<KeyedRequest> requests =
                 casts.stream().map(SubmittedBallot::request).filter(Objects::nonNull).toList();
@@ -85,7 +86,7 @@ final class BatchLockRows {
                 lockEntries(
                         connection, keys, requests.size() == 1 ? requests.getFirst().key() : "");
         if (!liveFlows.isEmpty()) {
-            liveFlows = LiveFlows.through(connection, liveFlows.keySet());
+            liveFlows = LiveFlowRows.findByVoter(connection, liveFlows.keySet());
         }
         return new BatchFacts(
                 boxes,
@@ -99,7 +100,7 @@ final class BatchLockRows {
     record Entries(
             Map<BallotKey, BigInteger> weights,
             Map<BallotKey, CurrentBallot> current,
-            Map<KeyedRequest.Slot, UsedKey> used) {}
+            Map<KeyedRequest.ScopedKey, UsedKey> used) {}
 
     private static boolean isDelegated(@Nullable BoxStatus box) {
         return box != null && box.delegated();
@@ -137,18 +138,18 @@ final class BatchLockRows {
         if (row.getString(10) != null) {
             found.used()
                     .put(
-                            new KeyedRequest.Slot(key.proposalId(), key.voterId(), requestKey),
+                            new KeyedRequest.ScopedKey(key.proposalId(), key.voterId(), requestKey),
                             new UsedKey(row.getString(10), row.getString(11)));
         }
         return key;
     }
 
-    private static Map<KeyedRequest.Slot, UsedKey> usedKeys(
+    private static Map<KeyedRequest.ScopedKey, UsedKey> usedKeys(
             Connection connection, List<KeyedRequest> requests) throws SQLException {
         List<UUID> scopes = requests.stream().map(KeyedRequest::proposalId).distinct().toList();
         List<String> slots = new ArrayList<>();
         requests.forEach(_ -> slots.add("(scope_id = ? AND caller_id = ? AND request_key = ?)"));
-        Map<KeyedRequest.Slot, UsedKey> used = new HashMap<>();
+        Map<KeyedRequest.ScopedKey, UsedKey> used = new HashMap<>();
         try (PreparedStatement select =
                 connection.prepareStatement(
                         KEYS.formatted(Sql.marks(scopes.size()), String.join(" OR ", slots)))) {
@@ -164,7 +165,7 @@ final class BatchLockRows {
             try (ResultSet row = select.executeQuery()) {
                 while (row.next()) {
                     used.put(
-                            new KeyedRequest.Slot(
+                            new KeyedRequest.ScopedKey(
                                     Columns.id(row, 1), Columns.id(row, 2), row.getString(3)),
                             new UsedKey(row.getString(4), row.getString(5)));
                 }

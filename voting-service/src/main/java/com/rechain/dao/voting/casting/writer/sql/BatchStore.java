@@ -17,14 +17,14 @@ public interface BatchStore {
      * @throws SQLException when nothing was written
      * @throws CommitUnknownException when the connection was lost at the commit
      */
-    Written write(List<SubmittedBallot> batch) throws SQLException;
+    CommittedBatch write(List<SubmittedBallot> batch) throws SQLException;
 
     /**
      * Looks up whether the transaction of a lost commit was written; empty if not. Waits until that
      * transaction has ended, so that the result is final.
      */
-    Optional<Written> findWritten(BatchPlan plan) throws SQLException;
+    Optional<CommittedBatch> findWritten(BatchPlan plan) throws SQLException;
 
     /** A committed batch; {@code freshness} is the primary's time afterwards, in microseconds. */
-    record Written(List<CastOutcome> outcomes, long freshness) {}
+    record CommittedBatch(List<CastOutcome> outcomes, long freshness) {}
 }

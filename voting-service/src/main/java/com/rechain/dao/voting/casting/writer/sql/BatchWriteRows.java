@@ -11,9 +11,9 @@ import com.rechain.dao.voting.box.ballot.WalletSignature;
 import com.rechain.dao.voting.casting.writer.decision.BatchEvents;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Counter;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Current;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Used;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.IdempotencyKeyUse;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.NewCurrentBallot;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.RecordedCast;
 import com.rechain.dao.voting.log.store.LogQueueRows;
 import com.rechain.dao.voting.secret.election.SecretBallotRows;
 import java.sql.Connection;
@@ -67,14 +67,15 @@ final class BatchWriteRows {
     static void write(Connection connection, BatchPlan plan, int shard, Instant now)
             throws SQLException {
         List<Sql> statements = new ArrayList<>();
-        List<Receipt> replacements = receipts(plan.currents(), current -> current.replaces() > 0);
+        List<Receipt> replacements =
+                receipts(plan.newCurrentBallots(), current -> current.replaces() > 0);
         add(statements, INSERT_REVISION, plan.recorded(), BatchWriteRows::revision, "");
         int replaceStatementIndex = statements.size();
         add(statements, INSERT_BALLOT, replacements, BatchWriteRows::ballot, REPLACING);
         add(
                 statements,
                 INSERT_BALLOT,
-                receipts(plan.currents(), current -> current.replaces() == 0),
+                receipts(plan.newCurrentBallots(), current -> current.replaces() == 0),
                 BatchWriteRows::ballot,
                 "");
         plan.recorded().forEach(ballot -> encrypted(ballot).ifPresent(statements::add));
@@ -82,7 +83,7 @@ final class BatchWriteRows {
         List<Sql> last = consequences(plan, shard, now);
         // Delegated weight is taken back (overrides) only after the ballots are written. Counters
         // go last, because all writers contend for their locks.
-        boolean hasOverrides = !plan.overrides().flows().isEmpty();
+        boolean hasOverrides = !plan.overrides().endedFlows().isEmpty();
         int[] affected =
                 send(
                         connection,
@@ -94,7 +95,7 @@ final class BatchWriteRows {
             throw new SQLException("a ballot was missing although its voter's entry was locked");
         }
         if (hasOverrides) {
-            OverrideRows.write(connection, plan.overrides());
+            DelegationOverrideRows.write(connection, plan.overrides());
             send(connection, last);
         }
     }
@@ -115,7 +116,7 @@ final class BatchWriteRows {
             }
             statements.add(LogQueueRows.adding(logEntries(plan.recorded())));
         }
-        add(statements, INSERT_IDEMPOTENCY_KEY, plan.used(), used -> key(used, now), "");
+        add(statements, INSERT_IDEMPOTENCY_KEY, plan.usedKeys(), used -> key(used, now), "");
         return statements;
     }
 
@@ -134,9 +135,9 @@ final class BatchWriteRows {
         }
     }
 
-    private static List<LogEntry> logEntries(List<Recorded> ballots) {
+    private static List<LogEntry> logEntries(List<RecordedCast> ballots) {
         return ballots.stream()
-                .map(Recorded::receipt)
+                .map(RecordedCast::receipt)
                 .flatMap(receipt ->
                         Stream.of(
                                 new LogEntry(receipt.proposalId(), receipt.labelHash()),
@@ -144,7 +145,7 @@ final class BatchWriteRows {
                 .toList();
     }
 
-    private static List<@Nullable Object> revision(Recorded ballot) {
+    private static List<@Nullable Object> revision(RecordedCast ballot) {
         Receipt receipt = ballot.receipt();
         WalletSignature signature = ballot.cast().signature();
         return Sql.row(
@@ -179,7 +180,7 @@ final class BatchWriteRows {
                 .with(receipt.castBy(), receipt.castAt(), receipt.proposalId(), receipt.voterId());
     }
 
-    private static Optional<Sql> encrypted(Recorded ballot) {
+    private static Optional<Sql> encrypted(RecordedCast ballot) {
         return Optional.ofNullable(ballot.cast().encrypted())
                 .map(text ->
                         SecretBallotRows.putting(
@@ -194,7 +195,7 @@ final class BatchWriteRows {
     /**
      * The scope is the proposal, so that the rows of a ballot's transaction are all in one shard.
      */
-    private static List<@Nullable Object> key(Used used, Instant now) {
+    private static List<@Nullable Object> key(IdempotencyKeyUse used, Instant now) {
         KeyedRequest request = used.request();
         return Sql.row(
                 request.proposalId(),
@@ -206,8 +207,9 @@ final class BatchWriteRows {
                 now);
     }
 
-    private static List<Receipt> receipts(List<Current> currents, Predicate<Current> which) {
-        return currents.stream().filter(which).map(Current::receipt).toList();
+    private static List<Receipt> receipts(
+            List<NewCurrentBallot> currents, Predicate<NewCurrentBallot> which) {
+        return currents.stream().filter(which).map(NewCurrentBallot::receipt).toList();
     }
 
     private static byte @Nullable [] bytes(@Nullable String hex) {

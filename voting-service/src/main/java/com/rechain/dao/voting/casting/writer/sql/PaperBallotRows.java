@@ -62,7 +62,7 @@ public final class PaperBallotRows {
                 batch.stream()
                         .map(SubmittedBallot::key)
                         .collect(Collectors.toCollection(TreeSet::new));
-        Map<BallotKey, List<FlowKey.LiveFlow>> flows = LiveFlows.through(connection, keys);
+        Map<BallotKey, List<FlowKey.LiveFlow>> flows = LiveFlowRows.findByVoter(connection, keys);
         flows.values().stream()
                 .flatMap(List::stream)
                 .map(FlowKey.LiveFlow::target)

@@ -9,7 +9,7 @@ import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.box.ballot.TallyRows;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.electorate.store.RepresentedRows;
+import com.rechain.dao.voting.box.electorate.store.RepresentedVoterRows;
 import com.rechain.dao.voting.casting.writer.decision.BatchFacts;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
 import com.rechain.dao.voting.casting.writer.decision.VoteEndRules;
@@ -62,7 +62,7 @@ final class VoteEndMover {
         Map<UUID, Instant> ends = new HashMap<>();
         Set<Box> boxes = new LinkedHashSet<>();
         plan.recorded().stream()
-                .map(BatchPlan.Recorded::cast)
+                .map(BatchPlan.RecordedCast::cast)
                 .filter(VoteEndMover::mayMoveTheEnd)
                 .forEach(cast -> boxes.add(cast.box()));
         for (Box box : boxes) {
@@ -82,7 +82,7 @@ final class VoteEndMover {
         VoteEndRules rules =
                 new VoteEndRules(
                         box,
-                        RepresentedRows.eligibility(connection, box, frozen),
+                        RepresentedVoterRows.eligibility(connection, box, frozen),
                         TallyRows.running(connection, box));
         if (reason(rules, frozen, plan).isEmpty()) {
             return Optional.empty();
@@ -97,12 +97,13 @@ final class VoteEndMover {
             VoteEndRules rules, Electorate frozen, BatchPlan plan) throws SQLException {
         List<UUID> voters =
                 plan.recorded().stream()
-                        .map(BatchPlan.Recorded::cast)
+                        .map(BatchPlan.RecordedCast::cast)
                         .filter(cast -> cast.box().equals(rules.box()))
                         .map(SubmittedBallot::voterId)
                         .toList();
-        return rules.after(
-                plan, RepresentedRows.eligibilityAfter(connection, rules.box(), frozen, voters));
+        return rules.reasonToMove(
+                plan,
+                RepresentedVoterRows.eligibilityAfter(connection, rules.box(), frozen, voters));
     }
 
     /**
@@ -134,7 +135,7 @@ final class VoteEndMover {
 
     private static Instant lastReceived(BatchPlan plan, Box box) {
         return plan.recorded().stream()
-                .map(BatchPlan.Recorded::cast)
+                .map(BatchPlan.RecordedCast::cast)
                 .filter(cast -> cast.box().equals(box))
                 .map(SubmittedBallot::receivedAt)
                 .max(Comparator.naturalOrder())

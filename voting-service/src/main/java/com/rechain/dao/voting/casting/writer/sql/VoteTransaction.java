@@ -6,7 +6,7 @@ import com.rechain.dao.voting.box.ballot.BallotKey;
 import com.rechain.dao.voting.box.ballot.SubmittedBallot;
 import com.rechain.dao.voting.casting.writer.decision.BatchFacts;
 import com.rechain.dao.voting.casting.writer.decision.BatchPlan;
-import com.rechain.dao.voting.casting.writer.decision.BatchPlan.Recorded;
+import com.rechain.dao.voting.casting.writer.decision.BatchPlan.RecordedCast;
 import io.agroal.api.AgroalDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -46,11 +46,11 @@ public final class VoteTransaction implements BatchStore {
     }
 
     @Override
-    public Written write(List<SubmittedBallot> batch) throws SQLException {
+    public CommittedBatch write(List<SubmittedBallot> batch) throws SQLException {
         try (Connection connection = primary.getConnection()) {
             BatchPlan plan = prepare(connection, batch);
             commit(connection, plan);
-            return new Written(plan.outcomes(), time.latest());
+            return new CommittedBatch(plan.outcomes(), time.latest());
         }
     }
 
@@ -105,12 +105,12 @@ public final class VoteTransaction implements BatchStore {
      * that, so the answer is final.
      */
     @Override
-    public Optional<Written> findWritten(BatchPlan plan) throws SQLException {
+    public Optional<CommittedBatch> findWritten(BatchPlan plan) throws SQLException {
         try (Connection connection = primary.getConnection()) {
             Sql.of("START TRANSACTION").update(connection);
             try {
                 return isWritten(connection, plan)
-                        ? Optional.of(new Written(plan.outcomes(), time.latest()))
+                        ? Optional.of(new CommittedBatch(plan.outcomes(), time.latest()))
                         : Optional.empty();
             } finally {
                 rollBack(connection);
@@ -128,7 +128,7 @@ public final class VoteTransaction implements BatchStore {
 
     private static SortedSet<BallotKey> voters(BatchPlan plan) {
         return plan.recorded().stream()
-                .map(Recorded::cast)
+                .map(RecordedCast::cast)
                 .map(SubmittedBallot::key)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

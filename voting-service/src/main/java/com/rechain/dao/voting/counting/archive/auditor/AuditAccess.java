@@ -5,12 +5,12 @@ import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
 import com.rechain.dao.voting.box.BoxState;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +29,12 @@ public class AuditAccess {
     public static final String SECRET_DESCRIPTION = "What follows the # in an auditor's link";
 
     private final AuditorLinks links;
-    private final Boxes boxes;
-    private final Floors floors;
+    private final BallotBoxes boxes;
+    private final MeetingFloors floors;
     private final PrimaryFirstReads reads;
 
-    AuditAccess(AuditorLinks links, Boxes boxes, Floors floors, PrimaryFirstReads reads) {
+    AuditAccess(
+            AuditorLinks links, BallotBoxes boxes, MeetingFloors floors, PrimaryFirstReads reads) {
         this.links = links;
         this.boxes = boxes;
         this.floors = floors;
@@ -46,7 +47,7 @@ public class AuditAccess {
     }
 
     /** The finished meeting; throws {@code not-found} unless the link covers it. */
-    public FloorState meeting(@Nullable String secret, UUID meetingId) {
+    public MeetingFloorState meeting(@Nullable String secret, UUID meetingId) {
         return meetingIn(link(secret).scope(), meetingId).orElseThrow(AuditAccess::notFound);
     }
 
@@ -78,7 +79,7 @@ public class AuditAccess {
     }
 
     /** The finished meeting, if the scope names it or its period covers one of the votes. */
-    Optional<FloorState> meetingIn(AuditScope scope, UUID meetingId) {
+    Optional<MeetingFloorState> meetingIn(AuditScope scope, UUID meetingId) {
         boolean isNamed = scope.kind() == AuditScope.Kind.MEETING && scope.id().equals(meetingId);
         if (!isNamed && scope.period() == null) {
             return Optional.empty();

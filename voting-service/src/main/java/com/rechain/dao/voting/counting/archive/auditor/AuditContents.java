@@ -6,11 +6,11 @@ import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.tally.json.StrictJson;
+import com.rechain.dao.voting.box.BallotBoxes;
 import com.rechain.dao.voting.box.BoxState;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.TitleLookup;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.VoteTitleLookup;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -45,17 +45,17 @@ class AuditContents {
             """;
 
     private final AuditAccess access;
-    private final Boxes boxes;
-    private final TitleLookup titles;
+    private final BallotBoxes boxes;
+    private final VoteTitleLookup titles;
     private final PrimaryFirstReads reads;
-    private final AuditPeople people;
+    private final AuditDataClient people;
 
     AuditContents(
             AuditAccess access,
-            Boxes boxes,
-            TitleLookup titles,
+            BallotBoxes boxes,
+            VoteTitleLookup titles,
             PrimaryFirstReads reads,
-            AuditPeople people) {
+            AuditDataClient people) {
         this.access = access;
         this.boxes = boxes;
         this.titles = titles;
@@ -70,7 +70,7 @@ class AuditContents {
             boolean canceled,
             @Nullable UUID meetingId) {}
 
-    AuditView of(AuditScope scope, Instant expiresAt) {
+    AuditView list(AuditScope scope, Instant expiresAt) {
         List<Row> found = votes(scope);
         List<Row> rows = found.stream().limit(MAX_VOTES).toList();
         List<Meeting> meetings =
@@ -80,7 +80,7 @@ class AuditContents {
                                 rows.stream().map(Row::meetingId).filter(Objects::nonNull))
                         .distinct()
                         .flatMap(id -> access.meetingIn(scope, id).stream())
-                        .map(FloorState::meeting)
+                        .map(MeetingFloorState::meeting)
                         .sorted(Comparator.comparing(meeting -> meeting.details().startsAt()))
                         .toList();
         Set<UUID> listedMeetingIds = meetings.stream().map(Meeting::id).collect(Collectors.toSet());

@@ -35,14 +35,14 @@ public class AuditResource {
     private final AuditContents contents;
     private final VoterNames names;
     private final VoteMinutes minutes;
-    private final AuditPeople people;
+    private final AuditDataClient people;
 
     AuditResource(
             AuditAccess access,
             AuditContents contents,
             VoterNames names,
             VoteMinutes minutes,
-            AuditPeople people) {
+            AuditDataClient people) {
         this.access = access;
         this.contents = contents;
         this.names = names;
@@ -69,7 +69,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret) {
         AuditorLinks.Link link = access.link(secret);
-        return UncachedResponses.ok(contents.of(link.scope(), link.expiresAt()));
+        return UncachedResponses.ok(contents.list(link.scope(), link.expiresAt()));
     }
 
     @GET
@@ -87,7 +87,8 @@ public class AuditResource {
                     @Nullable String secret,
             @PathParam("id") UUID proposalId,
             @QueryParam("cursor") @Nullable String cursor) {
-        return UncachedResponses.ok(names.of(access.requireClosedVote(secret, proposalId), cursor));
+        return UncachedResponses.ok(
+                names.page(access.requireClosedVote(secret, proposalId), cursor));
     }
 
     @GET
@@ -102,7 +103,7 @@ public class AuditResource {
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)
                     @Nullable String secret,
             @PathParam("id") UUID proposalId) {
-        return UncachedResponses.ok(minutes.of(access.requireClosedVote(secret, proposalId)));
+        return UncachedResponses.ok(minutes.collect(access.requireClosedVote(secret, proposalId)));
     }
 
     @GET

@@ -68,7 +68,7 @@ public class AuditorLinkResource {
                     "Makes a link that reads this vote, its archive and the names of its voters without an account",
             description = "It lasts 90 days, and ends the link that the vote had before.")
     public Response make(@PathParam("id") UUID proposalId) {
-        return asAdmin(proposalId, box -> links.make(AuditScope.ofVote(box)));
+        return asAdmin(proposalId, box -> links.create(AuditScope.ofVote(box)));
     }
 
     @DELETE

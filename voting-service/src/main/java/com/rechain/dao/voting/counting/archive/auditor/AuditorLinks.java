@@ -82,7 +82,7 @@ class AuditorLinks {
     }
 
     /** Creates a link, replacing any earlier link of the same vote or meeting. */
-    AuditorLinkView make(AuditScope scope) {
+    AuditorLinkView create(AuditScope scope) {
         byte[] random = new byte[24];
         RANDOM.nextBytes(random);
         String secret = Base64.getUrlEncoder().encodeToString(random);

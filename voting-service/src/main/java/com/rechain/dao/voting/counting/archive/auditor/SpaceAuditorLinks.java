@@ -6,9 +6,9 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.Boxes;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.Floors;
+import com.rechain.dao.voting.box.BallotBoxes;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.MeetingFloors;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,10 +28,11 @@ class SpaceAuditorLinks {
 
     private final AuditorLinks links;
     private final AuditContents contents;
-    private final Boxes boxes;
-    private final Floors floors;
+    private final BallotBoxes boxes;
+    private final MeetingFloors floors;
 
-    SpaceAuditorLinks(AuditorLinks links, AuditContents contents, Boxes boxes, Floors floors) {
+    SpaceAuditorLinks(
+            AuditorLinks links, AuditContents contents, BallotBoxes boxes, MeetingFloors floors) {
         this.links = links;
         this.contents = contents;
         this.boxes = boxes;
@@ -67,7 +68,7 @@ class SpaceAuditorLinks {
                                         .formatted(MAX_PERIODS)));
             }
         }
-        return links.make(scope);
+        return links.create(scope);
     }
 
     List<Listed> list(UUID spaceId) {
@@ -82,7 +83,7 @@ class SpaceAuditorLinks {
     }
 
     private AuditView previewOf(AuditScope scope) {
-        AuditView view = contents.of(scope, links.nextExpiry());
+        AuditView view = contents.list(scope, links.nextExpiry());
         if (!view.complete()) {
             throw malformed(
                     "until",
@@ -129,7 +130,7 @@ class SpaceAuditorLinks {
     private AuditScope ofMeeting(UUID spaceId, UUID meetingId) {
         MeetingState state =
                 floors.read(meetingId)
-                        .map(FloorState::meeting)
+                        .map(MeetingFloorState::meeting)
                         .filter(meeting -> meeting.spaceId().equals(spaceId))
                         .orElseThrow(() -> notFound("meeting"))
                         .state();

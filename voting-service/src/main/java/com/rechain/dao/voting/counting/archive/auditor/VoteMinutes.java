@@ -9,7 +9,7 @@ import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.electorate.store.Electorate;
 import com.rechain.dao.voting.box.electorate.store.ElectorateBlock;
 import com.rechain.dao.voting.box.electorate.store.ElectorateRows;
-import com.rechain.dao.voting.box.paper.ConfirmedSheet;
+import com.rechain.dao.voting.box.paper.ConfirmedTellerSheet;
 import com.rechain.dao.voting.counting.result.ResultRows;
 import com.rechain.dao.voting.counting.result.ResultView;
 import com.rechain.dao.voting.secret.decryption.SecretVoteView;
@@ -53,14 +53,14 @@ class VoteMinutes {
     private final ProposalServiceApi proposals;
     private final PrimaryFirstReads reads;
     private final SecretVotes secretVotes;
-    private final AuditPeople people;
+    private final AuditDataClient people;
     private final ObjectMapper json;
 
     VoteMinutes(
             @RestClient ProposalServiceApi proposals,
             PrimaryFirstReads reads,
             SecretVotes secretVotes,
-            AuditPeople people,
+            AuditDataClient people,
             ObjectMapper json) {
         this.proposals = proposals;
         this.reads = reads;
@@ -84,9 +84,9 @@ class VoteMinutes {
             @Schema(description = "Of trustees, tellers and excluded members")
                     List<AuditedName> names) {}
 
-    View of(Box box) {
+    View collect(Box box) {
         UUID id = box.proposalId();
-        ObjectNode proposal = AuditPeople.callService(() -> proposals.page(id)).retain(FIELDS);
+        ObjectNode proposal = AuditDataClient.callService(() -> proposals.page(id)).retain(FIELDS);
         for (String stop : List.of("cancellation", "veto")) {
             if (proposal.get(stop) instanceof ObjectNode details) {
                 details.retain("at");
@@ -98,7 +98,7 @@ class VoteMinutes {
                                 ResultRows.find(connection, id).orElseThrow(),
                                 box.rules(),
                                 false,
-                                ConfirmedSheet.count(connection, box)));
+                                ConfirmedTellerSheet.count(connection, box)));
         List<SecretVoteView.KeyHolder> trustees = secretVotes.keyHolders(box);
         return new View(
                 proposal,

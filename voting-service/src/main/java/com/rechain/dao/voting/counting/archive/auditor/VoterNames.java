@@ -33,9 +33,9 @@ class VoterNames {
             """;
 
     private final PrimaryFirstReads reads;
-    private final AuditPeople people;
+    private final AuditDataClient people;
 
-    VoterNames(PrimaryFirstReads reads, AuditPeople people) {
+    VoterNames(PrimaryFirstReads reads, AuditDataClient people) {
         this.reads = reads;
         this.people = people;
     }
@@ -48,7 +48,7 @@ class VoterNames {
     private record Person(UUID id, UUID knownAs) {}
 
     /** A page of voters, invitees and excluded members. It leaves out people without a name. */
-    Page<AuditedName> of(Box box, @Nullable String cursor) {
+    Page<AuditedName> page(Box box, @Nullable String cursor) {
         UUID after = Cursor.after(cursor);
         Stream<Person> excluded =
                 box.kind().excludedMembers().stream()

@@ -3,9 +3,9 @@ package com.rechain.dao.voting.meeting.desk.journal;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import com.rechain.dao.voting.meeting.request.FieldProblems;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * as a correction, and is applied when a second officer confirms it.
  */
 public final class JournalChange {
-    private final FloorState floor;
-    private final DeskState desk;
+    private final MeetingFloorState floor;
+    private final CheckInDeskState desk;
     private final UUID by;
     private final Instant now;
     private final @Nullable Instant heldAt;
     private final Map<UUID, Instant> ends;
     private final JournalDraft draft;
-    private final JournalWindow window;
+    private final JournalTimeCheck window;
 
     /**
      * Starts the change of one request.
@@ -40,7 +40,7 @@ public final class JournalChange {
      * @param ends the end of each ended vote; needed only with {@code heldAt} or for an undo
      */
     public JournalChange(
-            FloorState floor,
+            MeetingFloorState floor,
             UUID by,
             Instant now,
             @Nullable Instant heldAt,
@@ -56,7 +56,7 @@ public final class JournalChange {
                         ? now
                         : Collections.max(List.of(now, desk.entries().getLast().line().at()));
         draft = new JournalDraft(floor, by);
-        window = new JournalWindow(floor, this.now, heldAt);
+        window = new JournalTimeCheck(floor, this.now, heldAt);
     }
 
     public List<JournalEntry> entries() {
@@ -86,7 +86,7 @@ public final class JournalChange {
 
     public void checkIn(UUID member) {
         window.requireLiveMeeting();
-        JournalEntry waiting = desk.waiting().get(member);
+        JournalEntry waiting = desk.pendingProxies().get(member);
         // Keep a backdated proxy: it still counts until the arrival.
         if (waiting != null
                 && waiting.line().heldAt() == null
@@ -107,7 +107,7 @@ public final class JournalChange {
         if (member.equals(holder)) {
             throw FieldProblems.of("holderId", "self", "A member cannot hold their own proxy.");
         }
-        JournalEntry waiting = desk.waiting().get(member);
+        JournalEntry waiting = desk.pendingProxies().get(member);
         boolean waits = !member.equals(by) || heldAt != null;
         if (holder.equals(desk.journal().proxiesAt(when()).get(member))
                 || (waits
@@ -119,7 +119,7 @@ public final class JournalChange {
         JournalLine proxy = line(JournalLine.Kind.PROXY, member, holder);
         // Officers' entries are also checked against pending proxies, to show conflicts early. A
         // member's own proxy is not, or a single officer could block it.
-        checkProxyRules(proxy, waits ? desk.waiting().values() : List.of());
+        checkProxyRules(proxy, waits ? desk.pendingProxies().values() : List.of());
         if (!waits) {
             apply(proxy, null);
             return;
@@ -133,7 +133,7 @@ public final class JournalChange {
 
     public void endProxy(UUID member) {
         window.requireOpen();
-        if (desk.waiting().containsKey(member)) {
+        if (desk.pendingProxies().containsKey(member)) {
             withdrawWaiting(member);
         }
         enter(JournalLine.Kind.PROXY_ENDED, member);
@@ -184,11 +184,11 @@ public final class JournalChange {
     }
 
     private void confirmUndo(int request, int number, JournalLine confirmed) {
-        DeskState current = desk.with(draft.added());
+        CheckInDeskState current = desk.with(draft.added());
         if (current.isUndone(number)) {
             draft.add(true, confirmed, request);
         } else {
-            new Undo(current, number)
+            new JournalUndo(current, number)
                     .entries(draft.rules(List.of()), now, confirmed.by(), by, request)
                     .forEach(draft::add);
         }
@@ -200,7 +200,7 @@ public final class JournalChange {
         if (desk.isUndone(number)) {
             return;
         }
-        Undo undo = new Undo(desk, number);
+        JournalUndo undo = new JournalUndo(desk, number);
         undo.requireAllowed(by);
         UUID member = undo.act().memberId();
         List<JournalEntry> entries = undo.entries(draft.rules(List.of()), now, by, null, null);

@@ -3,9 +3,9 @@ package com.rechain.dao.voting.meeting.desk.journal;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.JournalLine;
 import com.rechain.dao.voting.VotingProblem;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,12 +24,12 @@ final class JournalDraft {
 
     static final int MAX_ENTRIES = 50_000;
 
-    private final FloorState floor;
-    private final DeskState desk;
+    private final MeetingFloorState floor;
+    private final CheckInDeskState desk;
     private final UUID by;
     private final List<JournalEntry> added = new ArrayList<>();
 
-    JournalDraft(FloorState floor, UUID by) {
+    JournalDraft(MeetingFloorState floor, UUID by) {
         this.floor = floor;
         this.desk = floor.desk();
         this.by = by;
@@ -40,7 +40,7 @@ final class JournalDraft {
     }
 
     Optional<JournalEntry> waiting(int number) {
-        return Stream.concat(desk.waiting().values().stream(), desk.corrections().stream())
+        return Stream.concat(desk.pendingProxies().values().stream(), desk.corrections().stream())
                 .filter(entry -> entry.number() == number)
                 .findFirst();
     }
@@ -74,7 +74,9 @@ final class JournalDraft {
         return MemberJournal.of(member, linesInForce(added));
     }
 
-    /** The lines in force after adding {@code more}. Cheaper than a new {@link DeskState}. */
+    /**
+     * The lines in force after adding {@code more}. Cheaper than a new {@link CheckInDeskState}.
+     */
     Stream<JournalLine> linesInForce(List<JournalEntry> more) {
         Set<Integer> undone =
                 more.stream()

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +30,7 @@ public class Latecomers {
      * The members who arrived after the vote opened and are not in its electorate, and those who
      * gave a proxy after it opened. Runs no query if there were no arrivals.
      */
-    public List<UUID> of(DeskState desk, MeetingVote vote) {
+    public List<UUID> find(CheckInDeskState desk, MeetingVote vote) {
         Set<UUID> late = new HashSet<>(desk.present());
         late.removeAll(desk.journal().inAt(vote.openedAt()));
         for (List<UUID> some : late.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
@@ -42,7 +42,7 @@ public class Latecomers {
                     .forEach(late::remove);
         }
         Map<UUID, UUID> frozen = desk.journal().proxiesAt(vote.openedAt());
-        desk.holders().keySet().stream()
+        desk.proxyHolders().keySet().stream()
                 .filter(giver -> !frozen.containsKey(giver))
                 .forEach(late::add);
         return late.stream().sorted().toList();

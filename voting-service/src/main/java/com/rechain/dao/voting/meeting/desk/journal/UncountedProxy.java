@@ -2,9 +2,9 @@ package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.tally.meeting.JournalLine;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -34,11 +34,12 @@ public record UncountedProxy(
      *
      * @param members includes the holder, unless they have left the space
      */
-    public static Optional<UncountedProxy> of(FloorState floor, UUID giver, Set<UUID> members) {
-        DeskState desk = floor.desk();
-        UUID holder = desk.holders().get(giver);
+    public static Optional<UncountedProxy> of(
+            MeetingFloorState floor, UUID giver, Set<UUID> members) {
+        CheckInDeskState desk = floor.desk();
+        UUID holder = desk.proxyHolders().get(giver);
         if (holder == null) {
-            return Optional.ofNullable(desk.waiting().get(giver))
+            return Optional.ofNullable(desk.pendingProxies().get(giver))
                     .map(JournalEntry::holderId)
                     .map(named ->
                             because(
@@ -50,7 +51,7 @@ public record UncountedProxy(
         if (!members.contains(holder)) {
             return Optional.of(because(Cause.HOLDER_NO_MEMBER, holder));
         }
-        if (desk.holders().containsKey(holder)) {
+        if (desk.proxyHolders().containsKey(holder)) {
             return Optional.of(because(Cause.HOLDER_GAVE_PROXY, holder));
         }
         if (!floor.isPostal() && !desk.present().contains(holder)) {

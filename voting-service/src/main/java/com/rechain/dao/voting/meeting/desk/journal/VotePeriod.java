@@ -2,8 +2,8 @@ package com.rechain.dao.voting.meeting.desk.journal;
 
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.voting.box.BoxStatus;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.meeting.floor.FloorProgress;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.meeting.floor.MeetingProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public record VotePeriod(Instant start, Instant end) {
      *
      * @param ends the end of each vote known to have ended; the others can still be extended
      */
-    static List<VotePeriod> allOf(FloorState floor, Map<UUID, Instant> ends) {
+    static List<VotePeriod> allOf(MeetingFloorState floor, Map<UUID, Instant> ends) {
         return floor.meeting().votes().stream()
                 .filter(vote -> !floor.isPostal() && !MeetingVote.CANCELED.equals(vote.outcome()))
                 .map(vote ->
@@ -32,14 +32,14 @@ public record VotePeriod(Instant start, Instant end) {
     }
 
     /** The most recently opened vote of a live meeting, if it has no outcome yet. */
-    public static Optional<MeetingVote> undecided(FloorState floor) {
+    public static Optional<MeetingVote> undecided(MeetingFloorState floor) {
         return floor.meeting().votes().reversed().stream()
                 .filter(vote -> !floor.isPostal() && vote.heldAt() == null)
                 .findFirst()
                 .filter(vote -> vote.outcome() == null);
     }
 
-    public static Map<UUID, Instant> ends(FloorProgress progress) {
+    public static Map<UUID, Instant> ends(MeetingProgress progress) {
         return progress.statuses().values().stream()
                 .filter(status -> status.endsAt().isBefore(progress.now()))
                 .collect(Collectors.toMap(BoxStatus::proposalId, BoxStatus::endsAt));

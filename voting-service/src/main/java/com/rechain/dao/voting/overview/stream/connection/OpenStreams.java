@@ -12,37 +12,37 @@ import java.util.stream.Stream;
  * time, so that thousands are not sent at once. Thread-safe.
  */
 public final class OpenStreams {
-    public static final int PARTS = 30;
+    public static final int BUCKETS = 30;
 
-    private final List<Set<StreamSubscriber>> parts =
+    private final List<Set<StreamSubscriber>> buckets =
             Stream.<Set<StreamSubscriber>>generate(ConcurrentHashMap::newKeySet)
-                    .limit(PARTS)
+                    .limit(BUCKETS)
                     .toList();
     private int next;
 
     public void add(StreamSubscriber viewer) {
-        partOf(viewer).add(viewer);
+        bucketOf(viewer).add(viewer);
     }
 
     public void remove(StreamSubscriber viewer) {
-        partOf(viewer).remove(viewer);
+        bucketOf(viewer).remove(viewer);
     }
 
     public int count() {
-        return parts.stream().mapToInt(Collection::size).sum();
+        return buckets.stream().mapToInt(Collection::size).sum();
     }
 
-    public void each(Consumer<StreamSubscriber> action) {
-        parts.forEach(part -> part.forEach(action));
+    public void forEach(Consumer<StreamSubscriber> action) {
+        buckets.forEach(part -> part.forEach(action));
     }
 
-    /** Sends heartbeats to one bucket. Each stream gets one in {@link #PARTS} calls. */
+    /** Sends heartbeats to one bucket. Each stream gets one in {@link #BUCKETS} calls. */
     public synchronized void sendHeartbeatsToNextBucket() {
-        parts.get(next).forEach(StreamSubscriber::beat);
-        next = (next + 1) % PARTS;
+        buckets.get(next).forEach(StreamSubscriber::sendHeartbeat);
+        next = (next + 1) % BUCKETS;
     }
 
-    private Set<StreamSubscriber> partOf(StreamSubscriber viewer) {
-        return parts.get(Math.floorMod(viewer.hashCode(), PARTS));
+    private Set<StreamSubscriber> bucketOf(StreamSubscriber viewer) {
+        return buckets.get(Math.floorMod(viewer.hashCode(), BUCKETS));
     }
 }

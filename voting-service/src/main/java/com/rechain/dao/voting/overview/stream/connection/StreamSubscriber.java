@@ -77,7 +77,7 @@ public final class StreamSubscriber {
     }
 
     /** Sends a heartbeat, unless a write is in progress. */
-    void beat() {
+    void sendHeartbeat() {
         loop.execute(() -> {
             if (!isWriting && !hasEnded) {
                 isWriting = true;

@@ -51,7 +51,7 @@ class ElectorateIT {
         space.add(whale, "MEMBER", new BigInteger("9".repeat(38)));
         expected.put(whale.toString(), new BigInteger("9".repeat(38)));
         UUID raisedLater = space.aMember(2);
-        space.weigh(raisedLater, proposal.startsAt().plusSeconds(1), BigInteger.TEN);
+        space.setWeight(raisedLater, proposal.startsAt().plusSeconds(1), BigInteger.TEN);
         expected.put(raisedLater.toString(), BigInteger.TWO);
         space.aMember(0);
 
@@ -108,7 +108,7 @@ class ElectorateIT {
                 space.id(),
                 "{\"spaceId\":\"%s\",\"visibility\":\"PUBLIC\"}".formatted(space.id()));
         Proposal proposal = Proposal.running(space.id());
-        users.goAway();
+        users.startOutage();
         votes.publish(proposal);
 
         Votes.await(() -> ledger.attempts(proposal.id()) >= 2);
@@ -121,7 +121,7 @@ class ElectorateIT {
         voter.cast(proposal, 1).then().statusCode(409).body("state", equalTo("PENDING"));
         // An electorate that is not frozen yet is not shown.
         voter.get("/electorate/" + voter.userId() + "/received", proposal).then().statusCode(404);
-        users.comeBack();
+        users.clearFaults();
         votes.awaitElectorate(proposal.id());
         voter.cast(proposal, 1).then().statusCode(201);
     }
@@ -131,7 +131,7 @@ class ElectorateIT {
         FakeSpace space = users.aSpace();
         UUID voter = space.aMember(4);
         Proposal proposal = Proposal.running(space.id());
-        users.goAway();
+        users.startOutage();
         votes.publish(proposal);
         ledger.tamper(
                 "INSERT INTO electorate_entry (proposal_id, voter_id, own_weight, leaf_hash) VALUES (?, REPEAT('x', 16), 99, '')",
@@ -142,7 +142,7 @@ class ElectorateIT {
                 proposal.id());
         assertThat(electorates.voter(proposal.id(), voter)).isEmpty();
 
-        users.comeBack();
+        users.clearFaults();
         votes.awaitElectorate(proposal.id());
 
         assertThat(electorates.find(proposal.id()).orElseThrow().voters()).isEqualTo(1);

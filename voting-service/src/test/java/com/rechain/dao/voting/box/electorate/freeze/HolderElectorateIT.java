@@ -20,7 +20,7 @@ import com.rechain.dao.test.fake.FakeSpace;
 import com.rechain.dao.test.fake.FakeToken;
 import com.rechain.dao.test.fake.FakeUserService;
 import com.rechain.dao.test.fake.MovableClock;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import com.rechain.dao.voting.log.store.LogRecordRows;
 import com.rechain.dao.voting.support.Ledger;
 import com.rechain.dao.voting.support.Proposal;
@@ -154,14 +154,14 @@ class HolderElectorateIT {
 
     @Test
     void tooManyHoldersCancelTheVoteAtOnce() {
-        token.haveTooManyHolders();
+        token.reportTooManyHolders();
 
         assertFails(proposal(), "TOO_MANY_HOLDERS");
     }
 
     @Test
     void balancesThatDoNotAddUpCancelTheVoteAtOnce() {
-        token.stopAddingUp();
+        token.reportSupplyMismatch();
 
         assertFails(proposal(), "SUPPLY_MISMATCH");
     }
@@ -189,7 +189,7 @@ class HolderElectorateIT {
 
     private void awaitElectorate(Proposal proposal, String field, String value) {
         Votes.await(() -> {
-            freezer.freezeSome(FreezeLane.HOLDERS);
+            freezer.freezeSome(FreezeQueue.HOLDERS);
             return value.equals(get(proposal, "/electorate").extract().path(field));
         });
     }

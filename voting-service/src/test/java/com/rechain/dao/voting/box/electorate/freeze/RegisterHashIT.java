@@ -40,7 +40,7 @@ class RegisterHashIT {
         List<JsonNode> logged = new ArrayList<>();
         logged.add(electorate(hall, hall.open(motions.getFirst())));
         logged.add(electorate(hall, hall.open(byHeads, ada)));
-        hall.space.weigh(ada.userId(), Instant.now(), BigInteger.TEN);
+        hall.space.setWeight(ada.userId(), Instant.now(), BigInteger.TEN);
         logged.add(electorate(hall, hall.open(motions.getLast(), ada)));
 
         List<String> hashes =

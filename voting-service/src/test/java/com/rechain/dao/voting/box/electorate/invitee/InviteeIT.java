@@ -317,13 +317,13 @@ class InviteeIT {
                 space.id(),
                 "{\"spaceId\":\"%s\",\"visibility\":\"PUBLIC\"}".formatted(space.id()));
 
-        users.goAway();
+        users.startOutage();
         try {
             owner.cast(proposal, 1).then().statusCode(201);
             ada.cast(proposal, 1).then().statusCode(503);
             ada.with().get(INELIGIBLE).then().statusCode(503);
         } finally {
-            users.comeBack();
+            users.clearFaults();
         }
 
         Votes.await(() -> ada.cast(proposal, 1).statusCode() == 201);

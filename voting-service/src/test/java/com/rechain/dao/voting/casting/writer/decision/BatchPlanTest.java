@@ -52,7 +52,7 @@ class BatchPlanTest {
         assertThat(plan.recorded())
                 .extracting(ballot -> ballot.receipt().revision())
                 .containsExactly(1, 2, 3);
-        assertThat(plan.currents())
+        assertThat(plan.newCurrentBallots())
                 .singleElement()
                 .satisfies(current -> {
                     assertThat(current.receipt().choice()).isEqualTo("3");
@@ -70,7 +70,7 @@ class BatchPlanTest {
                         facts(Map.of(new BallotKey(box.proposalId(), voter), stored), Map.of()),
                         Ballots.cast(box, voter, 2));
 
-        assertThat(plan.currents())
+        assertThat(plan.newCurrentBallots())
                 .singleElement()
                 .satisfies(current -> {
                     assertThat(current.receipt().revision()).isEqualTo(5);
@@ -125,7 +125,7 @@ class BatchPlanTest {
 
         assertThat(plan.outcomes())
                 .hasExactlyElementsOfTypes(Accepted.class, Replayed.class, KeyReused.class);
-        assertThat(plan.used()).hasSize(1);
+        assertThat(plan.usedKeys()).hasSize(1);
         assertThat(((Replayed) plan.outcomes().get(1)).receipt())
                 .isEqualTo(((Accepted) plan.outcomes().getFirst()).receipt());
     }
@@ -136,7 +136,7 @@ class BatchPlanTest {
 
         BatchPlan plan =
                 plan(
-                        facts(Map.of(), Map.of(key.slot(), new UsedKey("aa", "{\"r\":1}"))),
+                        facts(Map.of(), Map.of(key.scopedKey(), new UsedKey("aa", "{\"r\":1}"))),
                         Ballots.cast(box, voter, 1, key, Ballots.END));
 
         assertThat(plan.outcomes()).containsExactly(new Replayed("{\"r\":1}"));
@@ -165,7 +165,7 @@ class BatchPlanTest {
     }
 
     private BatchFacts facts(
-            Map<BallotKey, CurrentBallot> current, Map<KeyedRequest.Slot, UsedKey> keys) {
+            Map<BallotKey, CurrentBallot> current, Map<KeyedRequest.ScopedKey, UsedKey> keys) {
         return new BatchFacts(
                 Map.of(box.proposalId(), Ballots.open(box)),
                 Map.of(new BallotKey(box.proposalId(), voter), WEIGHT),

@@ -39,8 +39,8 @@ class DelegationOverridesTest {
         assertThat(plan.outcomes()).hasOnlyElementsOfType(Accepted.class);
         assertThat(plan.counters())
                 .isEqualTo(Map.of(counter("1"), count(10), counter("2"), count(3)));
-        assertThat(plan.overrides().ballots()).isEmpty();
-        assertThat(plan.overrides().entries())
+        assertThat(plan.overrides().reweightedBallots()).isEmpty();
+        assertThat(plan.overrides().weightLosses())
                 .isEqualTo(Map.of(key(delegate), BigInteger.valueOf(6)));
     }
 
@@ -52,7 +52,7 @@ class DelegationOverridesTest {
 
         assertThat(plan.counters())
                 .isEqualTo(Map.of(counter("1"), count(3), counter("2"), count(10)));
-        assertThat(plan.overrides().ballots())
+        assertThat(plan.overrides().reweightedBallots())
                 .singleElement()
                 .satisfies(lighter -> {
                     assertThat(lighter.ballot()).isEqualTo(key(delegate));
@@ -95,9 +95,9 @@ class DelegationOverridesTest {
 
         BatchPlan plan = plan(delegate, owner, owner);
 
-        assertThat(plan.overrides().entries())
+        assertThat(plan.overrides().weightLosses())
                 .isEqualTo(Map.of(key(delegate), BigInteger.valueOf(6)));
-        assertThat(plan.overrides().ballots()).hasSize(1);
+        assertThat(plan.overrides().reweightedBallots()).hasSize(1);
     }
 
     private void weigh(long delegatesWeight) {

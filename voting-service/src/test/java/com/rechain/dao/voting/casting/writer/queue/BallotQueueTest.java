@@ -131,7 +131,7 @@ class BallotQueueTest {
         volatile boolean unavailable;
 
         @Override
-        public Written write(List<SubmittedBallot> batch) throws SQLException {
+        public CommittedBatch write(List<SubmittedBallot> batch) throws SQLException {
             batches.add(batch.stream().map(SubmittedBallot::voterId).toList());
             entered.countDown();
             try {
@@ -144,11 +144,11 @@ class BallotQueueTest {
             }
             List<CastOutcome> outcomes =
                     batch.stream().<CastOutcome>map(_ -> new NotEligible()).toList();
-            return new Written(outcomes, 1);
+            return new CommittedBatch(outcomes, 1);
         }
 
         @Override
-        public Optional<Written> findWritten(BatchPlan plan) {
+        public Optional<CommittedBatch> findWritten(BatchPlan plan) {
             return Optional.empty();
         }
     }

@@ -206,7 +206,7 @@ class BatchWriterTest {
         int attempts;
 
         @Override
-        public Written write(List<SubmittedBallot> batch) throws SQLException {
+        public CommittedBatch write(List<SubmittedBallot> batch) throws SQLException {
             attempts++;
             if (!failures.isEmpty()) {
                 throw failures.removeFirst();
@@ -220,16 +220,16 @@ class BatchWriterTest {
                 throw new CommitUnknownException(plan, new SQLException("lost", "08S01"));
             }
             batch.forEach(cast -> written.add(cast.voterId()));
-            return new Written(plan.outcomes(), 1);
+            return new CommittedBatch(plan.outcomes(), 1);
         }
 
         @Override
-        public Optional<Written> findWritten(BatchPlan plan) throws SQLException {
+        public Optional<CommittedBatch> findWritten(BatchPlan plan) throws SQLException {
             if (lookFails) {
                 throw new SQLTransientConnectionException("no connection");
             }
             return commitWentThrough
-                    ? Optional.of(new Written(plan.outcomes(), 1))
+                    ? Optional.of(new CommittedBatch(plan.outcomes(), 1))
                     : Optional.empty();
         }
 

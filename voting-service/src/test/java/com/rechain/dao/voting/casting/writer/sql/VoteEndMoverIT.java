@@ -60,7 +60,7 @@ class VoteEndMoverIT {
                             null));
         }
 
-        BatchStore.Written written =
+        BatchStore.CommittedBatch written =
                 new VoteTransaction(primary, Clock.systemUTC(), time, 0).write(lastCameFirst);
 
         assertThat(written.outcomes()).hasOnlyElementsOfType(CastOutcome.Accepted.class);

@@ -15,9 +15,9 @@ import com.rechain.dao.platform.domain.meeting.MeetingStep;
 import com.rechain.dao.platform.domain.meeting.MeetingVote;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.FloorState;
-import com.rechain.dao.voting.box.meeting.NoticeEntries;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
+import com.rechain.dao.voting.box.meeting.MeetingFloorState;
+import com.rechain.dao.voting.box.meeting.NoticeJournalEntries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,7 +38,7 @@ abstract class DeskScenario {
 
     final List<MeetingVote> votes = new ArrayList<>();
     final Map<UUID, Instant> ends = new HashMap<>();
-    DeskState desk = DeskState.EMPTY;
+    CheckInDeskState desk = CheckInDeskState.EMPTY;
     MeetingForm form = MeetingForm.HYBRID;
     MeetingState state = MeetingState.NOTICED;
     Instant now = START.plusSeconds(3_600);
@@ -106,10 +106,10 @@ abstract class DeskScenario {
         steps.add(
                 new MeetingStep(
                         MeetingStep.StepKind.CORRECTED, now, CHAIR, null, null, "", correction));
-        desk = desk.with(NoticeEntries.postponed(desk, steps.getLast()));
+        desk = desk.with(NoticeJournalEntries.postponed(desk, steps.getLast()));
     }
 
-    FloorState floor() {
+    MeetingFloorState floor() {
         MeetingItem item =
                 new MeetingItem(
                         Ids.next(),
@@ -151,7 +151,7 @@ abstract class DeskScenario {
                         1,
                         1,
                         origin);
-        return new FloorState(meeting, null, desk);
+        return new MeetingFloorState(meeting, null, desk);
     }
 
     static void assertRefused(String code, Runnable request) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.domain.meeting.MeetingForm;
 import com.rechain.dao.platform.domain.meeting.MeetingState;
 import com.rechain.dao.platform.problem.ProblemException;
-import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.meeting.desk.journal.UncountedProxy.Cause;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ class JournalChangeTest extends DeskScenario {
         assertRefused("proxy-limit", () -> as(SECRETARY, change -> change.giveProxy(HANA, ADA)));
         assertThat(as(CHAIR, change -> change.confirm(1))).containsExactly("PROXY");
         assertThat(as(CHAIR, change -> change.confirm(1))).isEmpty();
-        assertThat(desk.holders()).isEqualTo(Map.of(GUS, ADA));
+        assertThat(desk.proxyHolders()).isEqualTo(Map.of(GUS, ADA));
     }
 
     @Test
@@ -111,7 +111,8 @@ class JournalChangeTest extends DeskScenario {
         assertThat(cause(GUS, ADA)).contains(Cause.GIVEN_DURING_VOTE);
         as(ADA, change -> change.checkOut(ADA));
         assertThat(cause(GUS, ADA)).contains(Cause.HOLDER_LEFT);
-        assertThat(desk.marks().get(DeskState.bucketOf(GUS))).isEqualTo(desk.size());
+        assertThat(desk.lastEntryByBucket().get(CheckInDeskState.bucketOf(GUS)))
+                .isEqualTo(desk.size());
     }
 
     @Test
@@ -191,7 +192,9 @@ class JournalChangeTest extends DeskScenario {
 
         assertThat(
                         Stream.of(GUS, ADA, HANA, CHAIR)
-                                .map(id -> desk.marks().get(DeskState.bucketOf(id))))
+                                .map(id ->
+                                        desk.lastEntryByBucket()
+                                                .get(CheckInDeskState.bucketOf(id))))
                 .containsExactly(4, 4, 1, 0);
     }
 
@@ -282,7 +285,7 @@ class JournalChangeTest extends DeskScenario {
         at(START, change -> change.giveProxy(GUS, ADA));
         as(CHAIR, change -> change.confirm(1));
         at(START.plusSeconds(10), change -> change.giveProxy(GUS, HANA));
-        assertThat(desk.holders()).isEqualTo(Map.of(GUS, ADA));
+        assertThat(desk.proxyHolders()).isEqualTo(Map.of(GUS, ADA));
 
         assertThat(as(CHAIR, change -> change.confirm(3))).containsExactly("PROXY_ENDED", "PROXY");
     }

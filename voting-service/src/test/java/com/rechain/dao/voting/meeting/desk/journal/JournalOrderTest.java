@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.tally.meeting.Attendance;
 import com.rechain.dao.tally.meeting.JournalLine;
-import com.rechain.dao.voting.box.meeting.DeskState;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
 import com.rechain.dao.voting.box.meeting.JournalEntry;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -56,7 +56,7 @@ class JournalOrderTest extends DeskScenario {
     }
 
     private void actAndCheck() {
-        DeskState before = desk;
+        CheckInDeskState before = desk;
         List<?> held = attendanceAndProxies();
         UUID officer = random.nextBoolean() ? CHAIR : SECRETARY;
         boolean isUndoable;
@@ -117,10 +117,10 @@ class JournalOrderTest extends DeskScenario {
     }
 
     private void postponeAndCheck() {
-        Map<UUID, UUID> holders = desk.holders();
+        Map<UUID, UUID> holders = desk.proxyHolders();
         postpone();
         assertThat(desk.present()).isEmpty();
-        assertThat(desk.holders()).isEqualTo(holders);
+        assertThat(desk.proxyHolders()).isEqualTo(holders);
     }
 
     private void assertProxiesFit() {
@@ -140,7 +140,8 @@ class JournalOrderTest extends DeskScenario {
         Map<UUID, BigInteger> own =
                 MEMBERS.stream()
                         .collect(Collectors.toMap(Function.identity(), _ -> BigInteger.ONE));
-        List<UUID> represented = Attendance.of(own, desk.holders(), desk.present()).represented();
+        List<UUID> represented =
+                Attendance.of(own, desk.proxyHolders(), desk.present()).represented();
         for (JournalEntry proxy : desk.proxies()) {
             boolean isExplained =
                     UncountedProxy.of(floor(), proxy.memberId(), own.keySet())
@@ -152,14 +153,15 @@ class JournalOrderTest extends DeskScenario {
         }
     }
 
-    private static List<?> state(DeskState desk) {
+    private static List<?> state(CheckInDeskState desk) {
         return List.of(desk.journal(), desk.proxies(), waiting(desk));
     }
 
-    private static List<Integer> waiting(DeskState desk) {
+    private static List<Integer> waiting(CheckInDeskState desk) {
         return desk.entries().stream()
                 .filter(entry ->
-                        desk.waiting().containsValue(entry) || desk.corrections().contains(entry))
+                        desk.pendingProxies().containsValue(entry)
+                                || desk.corrections().contains(entry))
                 .map(JournalEntry::number)
                 .toList();
     }

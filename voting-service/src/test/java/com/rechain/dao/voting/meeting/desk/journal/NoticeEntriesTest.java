@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.rechain.dao.platform.domain.meeting.MeetingOrigin;
 import com.rechain.dao.platform.domain.userservice.ElectorateApi;
-import com.rechain.dao.voting.box.meeting.DeskState;
-import com.rechain.dao.voting.box.meeting.NoticeEntries;
+import com.rechain.dao.voting.box.meeting.CheckInDeskState;
+import com.rechain.dao.voting.box.meeting.NoticeJournalEntries;
 import com.rechain.dao.voting.box.meeting.ProxyChanged;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ class NoticeEntriesTest extends DeskScenario {
         postpone();
 
         assertThat(desk.journal().inDuring(NOTICED, now)).isEmpty();
-        assertThat(desk.holders()).isEqualTo(Map.of(GUS, ADA));
+        assertThat(desk.proxyHolders()).isEqualTo(Map.of(GUS, ADA));
         assertRefused("malformed-request", () -> at(START, change -> change.checkIn(ADA)));
     }
 
@@ -54,9 +54,9 @@ class NoticeEntriesTest extends DeskScenario {
     void neitherARehearsalNorALineDatedBackAnnouncesAProxy() {
         at(START, change -> change.giveProxy(GUS, ADA));
         as(CHAIR, change -> change.confirm(1));
-        assertThat(announcedSince(DeskState.EMPTY)).isEmpty();
+        assertThat(announcedSince(CheckInDeskState.EMPTY)).isEmpty();
 
-        DeskState before = desk;
+        CheckInDeskState before = desk;
         as(GUS, change -> change.giveProxy(GUS, HANA));
         assertThat(announcedSince(before))
                 .containsExactly(Map.entry(ADA, false), Map.entry(HANA, true));
@@ -64,7 +64,7 @@ class NoticeEntriesTest extends DeskScenario {
         assertThat(announcedSince(before)).isEmpty();
     }
 
-    private List<Map.Entry<UUID, Boolean>> announcedSince(DeskState before) {
+    private List<Map.Entry<UUID, Boolean>> announcedSince(CheckInDeskState before) {
         return ProxyChanged.between(floor().meeting(), before, desk).stream()
                 .map(event -> Map.entry(event.holderId(), event.holds()))
                 .toList();
@@ -79,8 +79,8 @@ class NoticeEntriesTest extends DeskScenario {
                                         id ->
                                                 new ElectorateApi.RegisterEntry(
                                                         id, "", "1", false, true, true)));
-        return DeskState.EMPTY
-                .with(NoticeEntries.carriedOver(floor().meeting(), desk, register))
-                .holders();
+        return CheckInDeskState.EMPTY
+                .with(NoticeJournalEntries.carriedOver(floor().meeting(), desk, register))
+                .proxyHolders();
     }
 }

@@ -22,7 +22,7 @@ class OpenStreamsTest {
             streams.add(viewer);
         }
 
-        for (int i = 0; i < OpenStreams.PARTS; i++) {
+        for (int i = 0; i < OpenStreams.BUCKETS; i++) {
             streams.sendHeartbeatsToNextBucket();
         }
 
@@ -39,7 +39,7 @@ class OpenStreamsTest {
         streams.add(viewer);
         streams.remove(viewer);
 
-        for (int i = 0; i < OpenStreams.PARTS; i++) {
+        for (int i = 0; i < OpenStreams.BUCKETS; i++) {
             streams.sendHeartbeatsToNextBucket();
         }
 

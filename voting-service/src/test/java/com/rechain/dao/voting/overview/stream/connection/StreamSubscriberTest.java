@@ -86,7 +86,7 @@ class StreamSubscriberTest {
 
         viewer.offer(last(2, "result"));
         viewer.offer(event(3, "c"));
-        viewer.beat();
+        viewer.sendHeartbeat();
 
         assertThat(client.written).containsExactly("a", "result");
         assertThat(client.ended).isTrue();
@@ -97,11 +97,11 @@ class StreamSubscriberTest {
         StreamSubscriber viewer = viewer("");
         viewer.begin(event(1, "a"));
 
-        viewer.beat();
+        viewer.sendHeartbeat();
         assertThat(client.written).containsExactly("a");
         client.take();
-        viewer.beat();
-        viewer.beat();
+        viewer.sendHeartbeat();
+        viewer.sendHeartbeat();
 
         assertThat(client.written).containsExactly("a", HEARTBEAT);
     }

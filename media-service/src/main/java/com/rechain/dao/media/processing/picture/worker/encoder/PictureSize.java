@@ -11,10 +11,10 @@ public record PictureSize(int width, int height) {
     /** The maximum side length of a WebP. */
     private static final double LONGEST_SIDE = 16_383;
 
-    /** The full size, upright. Throws {@link RefusedException} if it has too many pixels. */
+    /** The full size, upright. Throws {@link PictureRefusedException} if it has too many pixels. */
     public static PictureSize whole(int width, int height, boolean isOnItsSide) {
         if ((long) width * height > FileCheck.MAX_PIXELS) {
-            throw new RefusedException(
+            throw new PictureRefusedException(
                     PictureRefusal.TOO_MANY_PIXELS, "%d x %d pixels".formatted(width, height));
         }
         return isOnItsSide ? new PictureSize(height, width) : new PictureSize(width, height);

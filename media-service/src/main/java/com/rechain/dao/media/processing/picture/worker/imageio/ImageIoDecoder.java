@@ -2,8 +2,8 @@ package com.rechain.dao.media.processing.picture.worker.imageio;
 
 import com.rechain.dao.media.processing.format.FileType;
 import com.rechain.dao.media.processing.picture.PictureRefusal;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
 import java.awt.Rectangle;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
@@ -46,7 +46,7 @@ final class ImageIoDecoder {
             });
             return read(reader, type, target, profileSpace);
         } catch (IOException | RuntimeException e) {
-            throw e instanceof RefusedException refused ? refused : damaged(e.toString());
+            throw e instanceof PictureRefusedException refused ? refused : damaged(e.toString());
         } finally {
             reader.dispose();
         }
@@ -112,7 +112,7 @@ final class ImageIoDecoder {
                 : samples.inRgb();
     }
 
-    private static RefusedException damaged(String message) {
-        return new RefusedException(PictureRefusal.DAMAGED, message);
+    private static PictureRefusedException damaged(String message) {
+        return new PictureRefusedException(PictureRefusal.DAMAGED, message);
     }
 }

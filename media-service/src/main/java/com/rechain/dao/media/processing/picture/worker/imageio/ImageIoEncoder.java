@@ -11,9 +11,9 @@ import com.rechain.dao.media.processing.picture.EncodedPicture.Variant;
 import com.rechain.dao.media.processing.picture.PictureRefusal;
 import com.rechain.dao.media.processing.picture.PictureWidth;
 import com.rechain.dao.media.processing.picture.worker.encoder.AverageColour;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import javax.imageio.ImageWriter;
 import javax.imageio.stream.ImageOutputStream;
 
 /** Encodes pictures with the JDK if libvips is not installed. Takes twice as long. */
-public final class ImageIoEncoder implements Encoder {
+public final class ImageIoEncoder implements VariantEncoder {
     private static final float WEBP_QUALITY = 0.78f;
     private static final int WEBP_EFFORT = 2;
     private static final float JPEG_QUALITY = 0.78f;
@@ -83,7 +83,7 @@ public final class ImageIoEncoder implements Encoder {
         try {
             return FileCheck.header(type, ByteBuffer.wrap(received));
         } catch (BadFileException e) {
-            throw new RefusedException(PictureRefusal.DAMAGED, e.toString());
+            throw new PictureRefusedException(PictureRefusal.DAMAGED, e.toString());
         }
     }
 

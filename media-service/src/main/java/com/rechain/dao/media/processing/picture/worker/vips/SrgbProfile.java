@@ -1,6 +1,6 @@
 package com.rechain.dao.media.processing.picture.worker.vips;
 
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.util.stream.IntStream;
 
@@ -25,7 +25,7 @@ final class SrgbProfile {
                     && IntStream.range(0, after.length)
                             .map(i -> Byte.toUnsignedInt(after[i]) - Byte.toUnsignedInt(COLOURS[i]))
                             .allMatch(change -> Math.abs(change) <= ROUNDING);
-        } catch (RefusedException e) {
+        } catch (PictureRefusedException e) {
             return false;
         }
     }

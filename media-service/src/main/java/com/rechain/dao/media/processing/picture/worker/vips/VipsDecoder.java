@@ -2,8 +2,8 @@ package com.rechain.dao.media.processing.picture.worker.vips;
 
 import com.rechain.dao.media.processing.format.FileType;
 import com.rechain.dao.media.processing.format.structure.ColourProfile;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import com.rechain.dao.media.processing.picture.worker.vips.VipsImage.ColourSpace;
 import java.lang.foreign.MemorySegment;
@@ -102,7 +102,7 @@ final class VipsDecoder {
                 }
                 // The profile was for another colour model.
                 converted.close();
-            } catch (RefusedException e) {
+            } catch (PictureRefusedException e) {
                 // A broken profile. Browsers ignore it too.
             }
         }

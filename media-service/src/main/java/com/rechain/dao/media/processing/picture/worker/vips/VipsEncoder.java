@@ -8,9 +8,9 @@ import com.rechain.dao.media.processing.picture.EncodedPicture.Format;
 import com.rechain.dao.media.processing.picture.EncodedPicture.Variant;
 import com.rechain.dao.media.processing.picture.PictureWidth;
 import com.rechain.dao.media.processing.picture.worker.encoder.AverageColour;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /** Encodes pictures with libvips 8.13 or newer. */
-public final class VipsEncoder implements Encoder {
+public final class VipsEncoder implements VariantEncoder {
     static final String LIBRARY = "libvips.so.42";
     private static final List<String> LOADERS =
             List.of("VipsForeignLoadJpeg", "VipsForeignLoadPng", "VipsForeignLoadWebp");
@@ -100,7 +100,7 @@ public final class VipsEncoder implements Encoder {
             variants.addAll(0, slowest.join());
             return new EncodedPicture(whole.width(), whole.height(), colour, variants);
         } catch (CompletionException e) {
-            throw e.getCause() instanceof RefusedException refused ? refused : e;
+            throw e.getCause() instanceof PictureRefusedException refused ? refused : e;
         } finally {
             picture.close();
             // Waits for the second thread, because the caller frees the pixels that it reads.
@@ -122,7 +122,7 @@ public final class VipsEncoder implements Encoder {
 
     private static Variant webp(VipsImage picture, int width, int effort) {
         byte[] file = picture.save("vips_webpsave_buffer", WEBP_QUALITY, "effort", effort);
-        return new Variant(width, Format.WEBP, WebpMetadataRemover.of(file));
+        return new Variant(width, Format.WEBP, WebpMetadataRemover.removeFrom(file));
     }
 
     private static Variant jpeg(VipsImage picture, int width) {

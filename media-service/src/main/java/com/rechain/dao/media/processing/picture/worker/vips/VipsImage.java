@@ -7,8 +7,8 @@ import static java.lang.foreign.ValueLayout.JAVA_DOUBLE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import com.rechain.dao.media.processing.picture.PictureRefusal;
+import com.rechain.dao.media.processing.picture.worker.encoder.PictureRefusedException;
 import com.rechain.dao.media.processing.picture.worker.encoder.PictureSize;
-import com.rechain.dao.media.processing.picture.worker.encoder.RefusedException;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
@@ -234,7 +234,7 @@ final class VipsImage implements AutoCloseable {
             String message =
                     vips.callForPointer("vips_error_buffer", 0).reinterpret(4096).getString(0);
             vips.run("vips_error_clear");
-            throw new RefusedException(PictureRefusal.DAMAGED, message.strip());
+            throw new PictureRefusedException(PictureRefusal.DAMAGED, message.strip());
         }
     }
 

@@ -17,7 +17,7 @@ final class WebpMetadataRemover {
 
     private WebpMetadataRemover() {}
 
-    static byte[] of(byte[] webp) {
+    static byte[] removeFrom(byte[] webp) {
         ByteBuffer from = ByteBuffer.wrap(webp).order(ByteOrder.LITTLE_ENDIAN);
         ByteBuffer to = ByteBuffer.allocate(webp.length).order(ByteOrder.LITTLE_ENDIAN);
         to.put(webp, 0, CONTAINER_LENGTH);

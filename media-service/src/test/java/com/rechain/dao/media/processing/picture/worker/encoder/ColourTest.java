@@ -31,7 +31,7 @@ public abstract class ColourTest {
     private static final byte[] GREY_JPEG =
             TestPictures.plain("jpeg", BufferedImage.TYPE_BYTE_GRAY, GREY);
 
-    protected abstract Encoder encoder();
+    protected abstract VariantEncoder encoder();
 
     static Stream<Arguments> converted() {
         byte[] phone = TestProfiles.displayP3();

@@ -32,7 +32,7 @@ public abstract class EncoderTest {
     /** What compression may change of a colour. */
     private static final Offset<Integer> ABOUT = within(12);
 
-    protected abstract Encoder encoder();
+    protected abstract VariantEncoder encoder();
 
     @Test
     void aLargePictureGetsAllWidthsInBothFormats() throws IOException {
@@ -217,9 +217,9 @@ public abstract class EncoderTest {
     }
 
     private void assertRefused(PictureRefusal refusal, FileType type, byte[] received) {
-        assertThatExceptionOfType(RefusedException.class)
+        assertThatExceptionOfType(PictureRefusedException.class)
                 .isThrownBy(() -> encode(type, received))
-                .extracting(RefusedException::refusal)
+                .extracting(PictureRefusedException::refusal)
                 .isEqualTo(refusal);
     }
 

@@ -1,12 +1,12 @@
 package com.rechain.dao.media.processing.picture.worker.imageio;
 
 import com.rechain.dao.media.processing.picture.worker.encoder.ColourTest;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
 
 class ImageIoColourTest extends ColourTest {
-    private static Encoder encoder;
+    private static VariantEncoder encoder;
 
     @BeforeAll
     static void load() throws IOException {
@@ -14,7 +14,7 @@ class ImageIoColourTest extends ColourTest {
     }
 
     @Override
-    protected Encoder encoder() {
+    protected VariantEncoder encoder() {
         return encoder;
     }
 }

@@ -7,7 +7,7 @@ import com.rechain.dao.media.processing.format.FileType;
 import com.rechain.dao.media.processing.picture.TestPictures;
 import com.rechain.dao.media.processing.picture.TestProfiles;
 import com.rechain.dao.media.processing.picture.worker.encoder.ColourTest;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.awt.color.ColorSpace;
 import java.awt.color.ICC_Profile;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs where libvips is installed, as it is in the images. */
 class VipsColourIT extends ColourTest {
-    private static Encoder encoder;
+    private static VariantEncoder encoder;
 
     @BeforeEach
     void load() {
@@ -31,7 +31,7 @@ class VipsColourIT extends ColourTest {
     }
 
     @Override
-    protected Encoder encoder() {
+    protected VariantEncoder encoder() {
         return encoder;
     }
 

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.rechain.dao.media.processing.format.FileType;
 import com.rechain.dao.media.processing.picture.EncodedPicture.Variant;
 import com.rechain.dao.media.processing.picture.TestPictures;
-import com.rechain.dao.media.processing.picture.worker.encoder.Encoder;
 import com.rechain.dao.media.processing.picture.worker.encoder.EncoderTest;
+import com.rechain.dao.media.processing.picture.worker.encoder.VariantEncoder;
 import com.rechain.dao.media.processing.picture.worker.system.NativeLibrary;
 import java.lang.foreign.Arena;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs where libvips is installed, as it is in the images. */
 class VipsEncoderIT extends EncoderTest {
-    private static Encoder encoder;
+    private static VariantEncoder encoder;
 
     @BeforeEach
     void load() {
@@ -31,7 +31,7 @@ class VipsEncoderIT extends EncoderTest {
     }
 
     @Override
-    protected Encoder encoder() {
+    protected VariantEncoder encoder() {
         return encoder;
     }
 
@@ -60,7 +60,7 @@ class VipsEncoderIT extends EncoderTest {
         NativeLibrary vips = NativeLibrary.load(VipsEncoder.LIBRARY);
         try (Arena arena = Arena.ofConfined();
                 VipsImage picture = VipsImage.open(vips, arena.allocateFrom(JAVA_BYTE, png), "")) {
-            return WebpMetadataRemover.of(
+            return WebpMetadataRemover.removeFrom(
                     picture.save(
                             "vips_webpsave_buffer", VipsEncoder.WEBP_QUALITY, "effort", effort));
         }

@@ -26,18 +26,18 @@ public final class OutboxRows {
             "INSERT INTO outbox (aggregate_id, lane, event_id, type, occurred_at, traceparent, payload) VALUES ";
 
     // Finds nothing while a relay or a backup holds the lease. Locks only for this statement.
-    private static final String OF_AGGREGATES =
+    private static final String SELECT_BY_AGGREGATES =
             """
             SELECT outbox.sequence, outbox.lane, outbox.event_id
             FROM outbox_lease STRAIGHT_JOIN outbox FORCE INDEX (PRIMARY)
             WHERE outbox_lease.id = 0 AND outbox.aggregate_id IN %s LIMIT ? FOR UPDATE SKIP LOCKED\
             """;
-    private static final String OLDEST =
+    private static final String SELECT_OLDEST =
             """
             SELECT aggregate_id, sequence, lane, event_id, type, occurred_at, traceparent, payload
             FROM outbox%s ORDER BY sequence LIMIT ?\
             """;
-    private static final String ANY = "SELECT 1 FROM outbox%s LIMIT 1";
+    private static final String SELECT_ANY = "SELECT 1 FROM outbox%s LIMIT 1";
     // The lanes select the shards. The event ids are needed because rows on two shards can have the
     // same sequence.
     private static final String DELETE =
@@ -46,7 +46,7 @@ public final class OutboxRows {
     private OutboxRows() {}
 
     /** A row that is waiting to be relayed. */
-    record Waiting(long sequence, int lane, OutboxMessage message) {}
+    record UnsentRow(long sequence, int lane, OutboxMessage message) {}
 
     /** Inserts {@code messages} in the transaction of {@code connection}, in one round trip. */
     public static void insert(Connection connection, List<OutboxMessage> messages)
@@ -77,14 +77,14 @@ public final class OutboxRows {
      * waiting, or a relay or a backup holds the lease. Use it only outside a transaction, and for
      * an outbox with one part.
      */
-    static List<Waiting> onlyWaiting(Connection connection, List<OutboxMessage> messages)
+    static List<UnsentRow> findIfNoOthersWait(Connection connection, List<OutboxMessage> messages)
             throws SQLException {
         Map<UUID, OutboxMessage> known = new HashMap<>();
         messages.forEach(message -> known.put(message.eventId(), message));
         Object[] aggregates =
                 messages.stream().map(OutboxMessage::aggregateId).distinct().toArray();
-        List<Optional<Waiting>> rows =
-                Sql.of(OF_AGGREGATES.formatted(Sql.marks(aggregates.length)))
+        List<Optional<UnsentRow>> rows =
+                Sql.of(SELECT_BY_AGGREGATES.formatted(Sql.marks(aggregates.length)))
                         .with(aggregates)
                         .with(messages.size() + 1)
                         .list(
@@ -94,7 +94,7 @@ public final class OutboxRows {
                                     return message == null
                                             ? Optional.empty()
                                             : Optional.of(
-                                                    new Waiting(
+                                                    new UnsentRow(
                                                             row.getLong(1),
                                                             row.getInt(2),
                                                             message));
@@ -102,23 +102,25 @@ public final class OutboxRows {
         return rows.stream().allMatch(Optional::isPresent)
                 ? rows.stream()
                         .flatMap(Optional::stream)
-                        .sorted(Comparator.comparingLong(Waiting::sequence))
+                        .sorted(Comparator.comparingLong(UnsentRow::sequence))
                         .toList()
                 : List.of();
     }
 
-    static boolean any(Connection connection, int part, int parts) throws SQLException {
-        return Sql.of(ANY.formatted(laneCondition(part, parts)))
+    static boolean hasEvents(Connection connection, int part, int parts) throws SQLException {
+        return Sql.of(SELECT_ANY.formatted(laneCondition(part, parts)))
                 .first(connection, _ -> true)
                 .isPresent();
     }
 
     /** The oldest events in this part of the outbox. */
-    static List<Waiting> oldest(Connection connection, int part, int parts, int limit)
+    static List<UnsentRow> oldest(Connection connection, int part, int parts, int limit)
             throws SQLException {
-        return Sql.of(OLDEST.formatted(laneCondition(part, parts)))
+        return Sql.of(SELECT_OLDEST.formatted(laneCondition(part, parts)))
                 .with(limit)
-                .list(connection, row -> new Waiting(row.getLong(2), row.getInt(3), message(row)));
+                .list(
+                        connection,
+                        row -> new UnsentRow(row.getLong(2), row.getInt(3), message(row)));
     }
 
     /** The WHERE clause that selects a part's lanes; empty if there is only one part. */
@@ -129,12 +131,12 @@ public final class OutboxRows {
     /**
      * Uses one statement, because the driver would send a batch of deletes as one statement each.
      */
-    static void delete(Connection connection, List<Waiting> relayed) throws SQLException {
+    static void delete(Connection connection, List<UnsentRow> relayed) throws SQLException {
         int count = relayed.size();
         String marks = String.join(", ", Collections.nCopies(count, "?"));
         try (PreparedStatement delete = connection.prepareStatement(DELETE.formatted(marks))) {
             int index = 1;
-            for (Waiting row : relayed) {
+            for (UnsentRow row : relayed) {
                 delete.setInt(index, row.lane());
                 delete.setLong(index + count, row.sequence());
                 Columns.set(delete, index + 2 * count, row.message().eventId());

@@ -38,7 +38,7 @@ final class ShardRelay implements Runnable {
     /** The number of rounds between two searches for events of crashed instances. */
     private static final int IDLE_ROUNDS = 4;
 
-    private static final String LEASE =
+    private static final String LOCK_LEASE =
             "SELECT id FROM outbox_lease WHERE id = ? FOR UPDATE SKIP LOCKED";
 
     private final int part;
@@ -145,7 +145,7 @@ final class ShardRelay implements Runnable {
     private boolean relayOwn(List<OutboxMessage> messages)
             throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {
-            List<OutboxRows.Waiting> rows = OutboxRows.onlyWaiting(connection, messages);
+            List<OutboxRows.UnsentRow> rows = OutboxRows.findIfNoOthersWait(connection, messages);
             if (rows.size() < messages.size()) {
                 return false;
             }
@@ -161,7 +161,7 @@ final class ShardRelay implements Runnable {
     int relayBatch() throws SQLException, EventSender.NotSent, InterruptedException {
         try (Connection connection = primary.getConnection()) {
             // One query costs less than a transaction.
-            if (!OutboxRows.any(connection, part, config.relays())) {
+            if (!OutboxRows.hasEvents(connection, part, config.relays())) {
                 oldestAgeSeconds = 0;
                 return 0;
             }
@@ -184,17 +184,18 @@ final class ShardRelay implements Runnable {
 
     private int relayBatch(Connection connection)
             throws SQLException, EventSender.NotSent, InterruptedException {
-        List<OutboxRows.Waiting> batch =
+        List<OutboxRows.UnsentRow> batch =
                 OutboxRows.oldest(connection, part, config.relays(), config.batchSize());
         send(connection, batch);
         return batch.size();
     }
 
-    private void send(Connection connection, List<OutboxRows.Waiting> batch)
+    private void send(Connection connection, List<OutboxRows.UnsentRow> batch)
             throws SQLException, EventSender.NotSent, InterruptedException {
         oldestAgeSeconds = batch.isEmpty() ? 0 : ageSeconds(batch.getFirst().message());
         if (!batch.isEmpty()) {
-            List<OutboxMessage> messages = batch.stream().map(OutboxRows.Waiting::message).toList();
+            List<OutboxMessage> messages =
+                    batch.stream().map(OutboxRows.UnsentRow::message).toList();
             Timer.Sample sample = Timer.start();
             sender.send(messages);
             sample.stop(sending);
@@ -211,7 +212,7 @@ final class ShardRelay implements Runnable {
     }
 
     private boolean tryLockLease(Connection connection) throws SQLException {
-        return Sql.of(LEASE).with(part).first(connection, _ -> true).isPresent();
+        return Sql.of(LOCK_LEASE).with(part).first(connection, _ -> true).isPresent();
     }
 
     private static double ageSeconds(OutboxMessage message) {

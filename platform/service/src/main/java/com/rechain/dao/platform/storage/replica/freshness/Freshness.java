@@ -22,14 +22,14 @@ public class Freshness {
 
     private final CurrentVertxRequest current;
     private final CurrentCaller caller;
-    private final OwnWrites writes;
+    private final CallerWriteTimes writes;
     private final String service;
     private final PrimaryTime time;
 
     Freshness(
             CurrentVertxRequest current,
             CurrentCaller caller,
-            OwnWrites writes,
+            CallerWriteTimes writes,
             @ConfigProperty(name = "quarkus.application.name") String service,
             PrimaryTime time) {
         this.time = time;
@@ -95,7 +95,7 @@ public class Freshness {
     private LastWrite lastWrite(RoutingContext request) {
         LastWrite known = request.get(LAST_WRITE);
         if (known == null) {
-            known = caller().map(writes::of).orElse(LastWrite.NONE);
+            known = caller().map(writes::lastWriteOf).orElse(LastWrite.NONE);
             request.put(LAST_WRITE, known);
         }
         return known;

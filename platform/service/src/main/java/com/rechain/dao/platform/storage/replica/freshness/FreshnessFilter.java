@@ -24,13 +24,13 @@ public class FreshnessFilter implements ContainerResponseFilter {
 
     private final PrimaryTime time;
     private final Freshness freshness;
-    private final OwnWrites writes;
+    private final CallerWriteTimes writes;
     private final String service;
 
     FreshnessFilter(
             PrimaryTime time,
             Freshness freshness,
-            OwnWrites writes,
+            CallerWriteTimes writes,
             @ConfigProperty(name = "quarkus.application.name") String service) {
         this.time = time;
         this.freshness = freshness;

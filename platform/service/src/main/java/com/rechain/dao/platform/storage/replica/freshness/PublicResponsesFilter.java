@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.storage.replica.freshness;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;
@@ -30,7 +30,8 @@ public class PublicResponsesFilter implements ContainerResponseFilter {
             return;
         }
         if (request.getHeaders().containsKey(HttpHeaders.AUTHORIZATION)) {
-            response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER);
+            response.getHeaders()
+                    .putSingle(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER);
         }
         String varies = response.getHeaderString(HttpHeaders.VARY);
         response.getHeaders()

@@ -1,6 +1,6 @@
 package com.rechain.dao.platform.storage.replica.monitor;
 
-import com.rechain.dao.platform.runtime.Activity;
+import com.rechain.dao.platform.runtime.InstanceActivity;
 import com.rechain.dao.platform.storage.clock.PrimaryTime;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.time.DatabaseClock;
@@ -34,7 +34,7 @@ public class HeartbeatMonitor {
     private static final Logger LOG = Logger.getLogger(HeartbeatMonitor.class);
     private static final long OVERDUE_NANOS = Duration.ofMillis(1_500).toNanos();
     private static final long OVERDUE_AT_REST_NANOS =
-            Duration.ofSeconds(Activity.QUIET_SECONDS + 2).toNanos();
+            Duration.ofSeconds(InstanceActivity.QUIET_SECONDS + 2).toNanos();
 
     /** The pause between checks while the replica has the latest heartbeat. */
     private static final long RELAXED_NANOS = Duration.ofMillis(1_050).toNanos();
@@ -53,7 +53,7 @@ public class HeartbeatMonitor {
     private final AgroalDataSource replica;
     private final PrimaryTime time;
     private final ReplicaConfig config;
-    private final Activity activity;
+    private final InstanceActivity activity;
     private final ScheduledExecutorService timer =
             Executors.newScheduledThreadPool(
                     2, Thread.ofPlatform().daemon().name("heartbeat-", 0).factory());
@@ -73,7 +73,7 @@ public class HeartbeatMonitor {
             DatabaseClock clock,
             PrimaryTime time,
             ReplicaConfig config,
-            Activity activity,
+            InstanceActivity activity,
             MeterRegistry metrics) {
         this.primary = primary;
         this.replica = replica;
@@ -139,7 +139,7 @@ public class HeartbeatMonitor {
             return;
         }
         isPollingSlowly = true;
-        if (quietBeats++ % Activity.QUIET_SECONDS == 0) {
+        if (quietBeats++ % InstanceActivity.QUIET_SECONDS == 0) {
             // Read first, so that the replica has had time to apply the previous heartbeat.
             readReplica();
             writeBeat();

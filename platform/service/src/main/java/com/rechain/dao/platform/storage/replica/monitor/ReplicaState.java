@@ -20,7 +20,7 @@ public record ReplicaState(boolean reachable, long beatMicros, long lagMicros) {
     }
 
     /** Whether the replica has applied every commit before {@code instant}. */
-    public boolean shows(Instant instant) {
+    public boolean hasAppliedUpTo(Instant instant) {
         return beatMicros > Micros.of(instant);
     }
 

@@ -190,15 +190,15 @@ class OutboxIT {
             OutboxRows.insert(mine, List.of(earlier, own));
 
             Sql.of("SELECT id FROM outbox_lease FOR UPDATE").list(other, _ -> true);
-            assertThat(OutboxRows.onlyWaiting(mine, List.of(own, earlier))).isEmpty();
+            assertThat(OutboxRows.findIfNoOthersWait(mine, List.of(own, earlier))).isEmpty();
             other.rollback();
 
             await().atMost(LIMIT)
                     .untilAsserted(() ->
-                            assertThat(OutboxRows.onlyWaiting(mine, List.of(own, earlier)))
-                                    .extracting(OutboxRows.Waiting::message)
+                            assertThat(OutboxRows.findIfNoOthersWait(mine, List.of(own, earlier)))
+                                    .extracting(OutboxRows.UnsentRow::message)
                                     .containsExactly(earlier, own));
-            assertThat(OutboxRows.onlyWaiting(mine, List.of(own))).isEmpty();
+            assertThat(OutboxRows.findIfNoOthersWait(mine, List.of(own))).isEmpty();
             mine.rollback();
         }
     }

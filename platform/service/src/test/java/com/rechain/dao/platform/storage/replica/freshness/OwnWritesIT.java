@@ -60,12 +60,12 @@ class OwnWritesIT {
     void allInstancesKnowWhoHasWritten() throws Exception {
         long before = time.earliest();
         write(as(ada));
-        await().atMost(LIMIT).until(() -> anotherInstance().of(ada).micros() > 0);
-        LastWrite there = anotherInstance().of(ada);
+        await().atMost(LIMIT).until(() -> anotherInstance().lastWriteOf(ada).micros() > 0);
+        LastWrite there = anotherInstance().lastWriteOf(ada);
 
         assertThat(there.certain()).isTrue();
         assertThat(there.micros()).isBetween(before, time.latest() + 1_000_000);
-        assertThat(anotherInstance().of(ben)).isEqualTo(LastWrite.NONE);
+        assertThat(anotherInstance().lastWriteOf(ben)).isEqualTo(LastWrite.NONE);
     }
 
     @Test
@@ -73,7 +73,7 @@ class OwnWritesIT {
         anotherInstance().recordWrite(ada, 2_000_000_000_000_002L).join();
         anotherInstance().recordWrite(ada, 2_000_000_000_000_001L).join();
 
-        assertThat(anotherInstance().of(ada).micros()).isEqualTo(2_000_000_000_000_002L);
+        assertThat(anotherInstance().lastWriteOf(ada).micros()).isEqualTo(2_000_000_000_000_002L);
     }
 
     @Test
@@ -89,11 +89,11 @@ class OwnWritesIT {
             backing.redis().start();
             backing.redis().awaitReady();
         }
-        await().atMost(LIMIT).until(() -> anotherInstance().of(ada).certain());
+        await().atMost(LIMIT).until(() -> anotherInstance().lastWriteOf(ada).certain());
     }
 
-    private OwnWrites anotherInstance() {
-        return new OwnWrites(
+    private CallerWriteTimes anotherInstance() {
+        return new CallerWriteTimes(
                 redis,
                 new Announcements(
                         bare, redis, Clock.systemUTC(), new SimpleMeterRegistry(), "trial-service"),

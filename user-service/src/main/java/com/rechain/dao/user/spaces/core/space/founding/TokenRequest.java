@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.core.space.founding;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import jakarta.validation.constraints.NotNull;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record TokenRequest(
         @Schema(required = true, examples = "1") @NotNull Long chainId,
-        @Schema(required = true, examples = Addresses.EXAMPLE) @NotNull String contract,
+        @Schema(required = true, examples = ChainAddresses.EXAMPLE) @NotNull String contract,
         @Schema(
                         examples = "0",
                         description =

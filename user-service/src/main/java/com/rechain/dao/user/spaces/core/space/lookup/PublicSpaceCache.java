@@ -42,9 +42,9 @@ public class PublicSpaceCache {
                         ResponseCacheFactory.<SpaceKey>named(
                                         "spaces", "a space that is not private")
                                 .keyedBy("its id or slug", SpaceKey::parse)
-                                .living(TTL)
-                                .absentFor(ABSENT_FOR)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(TTL)
+                                .cachingAbsenceFor(ABSENT_FOR)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(key -> List.of(tag(key)))
                                 .purgingAtTheEdge("space")
                                 .loadedBy(this::load)
@@ -55,8 +55,8 @@ public class PublicSpaceCache {
                 responses.create(
                         ResponseCacheFactory.<String>named("space-lists", "the first public spaces")
                                 .keyedBy("newest, ranked or showcase", text -> text)
-                                .living(TTL)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(TTL)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(_ -> List.of(LIST))
                                 .purgingAtTheEdge(LIST)
                                 .loadedBy(this::loadList)

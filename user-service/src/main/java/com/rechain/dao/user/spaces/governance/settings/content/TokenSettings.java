@@ -5,7 +5,7 @@ import com.rechain.dao.tally.chain.Address;
 import com.rechain.dao.tally.json.Fault;
 import com.rechain.dao.tally.json.Parsed;
 import com.rechain.dao.tally.rules.TokenRule;
-import com.rechain.dao.user.chain.Addresses;
+import com.rechain.dao.user.chain.ChainAddresses;
 import com.rechain.dao.user.chain.token.TokenDelegation;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import jakarta.validation.constraints.NotNull;
@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 @Schema(description = "Only minimum, excluded and delegation can change.")
 public record TokenSettings(
         @Schema(examples = "1") @NotNull String chainId,
-        @Schema(examples = Addresses.EXAMPLE) @NotNull String contract,
+        @Schema(examples = ChainAddresses.EXAMPLE) @NotNull String contract,
         @Schema(examples = "18") @NotNull String decimals,
         @Schema(examples = "2", description = "Balances are rounded down to so many decimals.")
                 @NotNull
@@ -63,7 +63,7 @@ public record TokenSettings(
                 new BigInteger(minimum),
                 excluded.stream()
                         .map(address ->
-                                Addresses.parse(address, Long.parseLong(chainId))
+                                ChainAddresses.parse(address, Long.parseLong(chainId))
                                         .orElseThrow()
                                         .hex())
                         .distinct()
@@ -74,7 +74,7 @@ public record TokenSettings(
     }
 
     /** Returns the first error that prevents these settings from replacing {@code present}. */
-    public Optional<FieldError> faultAfter(TokenSettings present) {
+    public Optional<FieldError> firstErrorReplacing(TokenSettings present) {
         return checkUnchanged("chainId", chainId, present.chainId)
                 .or(() -> checkUnchanged("contract", contract, present.contract))
                 .or(() -> checkUnchanged("decimals", decimals, present.decimals))
@@ -96,7 +96,7 @@ public record TokenSettings(
 
     private Optional<FieldError> malformedAddress() {
         for (int i = 0; i < excluded.size(); i++) {
-            if (Addresses.parse(excluded.get(i), Long.parseLong(chainId))
+            if (ChainAddresses.parse(excluded.get(i), Long.parseLong(chainId))
                     instanceof Parsed.Refused<Address>(List<Fault> faults)) {
                 return Optional.of(
                         new FieldError(

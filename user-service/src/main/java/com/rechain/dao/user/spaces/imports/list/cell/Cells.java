@@ -72,17 +72,17 @@ public final class Cells {
 
     /** Normalizes a member number. Strips leading zeros, because spreadsheets drop them. */
     public static String numberKey(String number) {
-        return plain(number).replaceFirst("^0+", "");
+        return normalize(number).replaceFirst("^0+", "");
     }
 
     /** Joins the normalized words, so that "User ID" and "user_id" compare equal. */
-    public static String plain(String text) {
+    public static String normalize(String text) {
         return String.join("", words(text));
     }
 
     static Set<String> plainSet(String words) {
         return Stream.of(words.strip().split("\\s+", -1))
-                .map(Cells::plain)
+                .map(Cells::normalize)
                 .collect(Collectors.toSet());
     }
 
@@ -99,7 +99,7 @@ public final class Cells {
     }
 
     /** The end of a message such as {@code , not "12x"}; empty for an empty cell. */
-    public static String insteadOf(@Nullable String cell) {
+    public static String butNotSuffix(@Nullable String cell) {
         return cell == null || cell.isEmpty() ? "" : ", not " + quote(cell);
     }
 

@@ -29,7 +29,7 @@ public record ColumnName(Meaning meaning, Match match) {
 
     private static final Map<String, Meaning> API =
             Stream.of("USER_ID HANDLE EMAIL ROLE WEIGHT MESSAGE".split(" ", -1))
-                    .collect(Collectors.toMap(Cells::plain, Meaning::valueOf));
+                    .collect(Collectors.toMap(Cells::normalize, Meaning::valueOf));
 
     private static final Set<String> EMAIL_WORDS =
             Cells.plainSet("mail email correo courriel البريد");
@@ -52,7 +52,7 @@ public record ColumnName(Meaning meaning, Match match) {
         }
         // A unit or a remark may follow in brackets.
         int bracket = header.indexOf('(');
-        String name = Cells.plain(bracket > 0 ? header.substring(0, bracket) : header);
+        String name = Cells.normalize(bracket > 0 ? header.substring(0, bracket) : header);
         for (Meaning meaning : Meaning.values()) {
             if (API.get(name) == meaning || meaning.hasHeader(name)) {
                 return new ColumnName(meaning, Match.NAME);

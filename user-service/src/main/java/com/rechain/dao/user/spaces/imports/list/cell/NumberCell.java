@@ -140,7 +140,7 @@ public record NumberCell(@Nullable BigDecimal withPoint, @Nullable BigDecimal wi
                 || SIGNS.matcher(text).matches()
                 || CURRENCIES.contains(text)
                 || (text.chars().allMatch(Character::isLetter)
-                        && ColumnName.isWeightWord(Cells.plain(text)));
+                        && ColumnName.isWeightWord(Cells.normalize(text)));
     }
 
     private static @Nullable BigDecimal value(Pattern form, String text) {

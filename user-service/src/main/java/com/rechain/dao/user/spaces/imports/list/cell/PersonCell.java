@@ -51,7 +51,7 @@ public record PersonCell(PersonReference person, String text, String name) {
     /** Whether a text has the form of a full name: a few words, of which the last has a capital. */
     public static boolean isName(String text) {
         return text.length() <= MAX_LENGTH
-                && NAME.matcher(bare(text).replaceAll("\\h+", " ")).matches();
+                && NAME.matcher(stripListMarks(text).replaceAll("\\h+", " ")).matches();
     }
 
     /**
@@ -59,7 +59,7 @@ public record PersonCell(PersonReference person, String text, String name) {
      * in any column.
      */
     public static Optional<PersonCell> read(PersonReference.Kind kind, String cell) {
-        String text = bare(cell);
+        String text = stripListMarks(cell);
         return as(kind, text, "")
                 .or(() ->
                         text.startsWith("@")
@@ -72,7 +72,7 @@ public record PersonCell(PersonReference person, String text, String name) {
         if (cell.length() > MAX_LENGTH || cell.indexOf('@') < 0) {
             return Optional.empty();
         }
-        String text = bare(cell);
+        String text = stripListMarks(cell);
         return FORMS.stream()
                 .map(form -> form.matcher(text))
                 .filter(Matcher::matches)
@@ -83,7 +83,7 @@ public record PersonCell(PersonReference person, String text, String name) {
 
     /** Whether a cell without a header is a handle rather than a name or a number. */
     public static boolean isTypedHandle(String cell) {
-        return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(bare(cell)).matches();
+        return cell.length() <= MAX_LENGTH && TYPED_HANDLE.matcher(stripListMarks(cell)).matches();
     }
 
     /** Whether an email cell means "no address": it is empty, or says "by post" or the like. */
@@ -107,7 +107,7 @@ public record PersonCell(PersonReference person, String text, String name) {
     }
 
     /** Strips a leading bullet or list number and a trailing separator. */
-    public static String bare(String cell) {
+    public static String stripListMarks(String cell) {
         // Google Contacts joins several addresses with " ::: ". Take the first.
         int more = cell.indexOf(" ::: ");
         String first = more < 0 ? Cells.withoutSeparator(cell) : cell.substring(0, more);

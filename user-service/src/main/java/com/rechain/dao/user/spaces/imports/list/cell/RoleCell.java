@@ -21,7 +21,7 @@ public final class RoleCell {
 
     /** The role; empty if {@code text} names none. */
     public static Optional<SpaceRole> read(String text) {
-        String name = Cells.plain(text);
+        String name = Cells.normalize(text);
         return NAMES.keySet().stream()
                 .filter(role -> NAMES.getOrDefault(role, List.of()).contains(name))
                 .findFirst();

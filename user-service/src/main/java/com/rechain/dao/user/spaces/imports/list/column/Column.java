@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.imports.list.column;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.imports.list.cell.DecimalMark;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
@@ -105,8 +105,9 @@ public record Column(
 
     /** Under a bare "No.", numbers of one or two digits may just count rows or flats. */
     boolean hasMemberNumbers() {
-        boolean isNumber = Hint.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*|number)");
-        return (isNumber && Hint.MEMBER.isIn(header) && !Hint.isPersonal(header))
+        boolean isNumber =
+                ListKeywords.NUMBERING.isIn(header) || header.matches("(?i).*([#°].*|number)");
+        return (isNumber && ListKeywords.MEMBER.isIn(header) && !ListKeywords.isPersonal(header))
                 || (isBareNumber() && !any(cell -> cell.length() < 3));
     }
 
@@ -118,10 +119,10 @@ public record Column(
         return !mostly(cell -> cell.length() > 7);
     }
 
-    boolean isPostal(Hint part) {
+    boolean isPostal(ListKeywords part) {
         return part.isIn(header)
                 && name.meaning() == Meaning.IGNORED
-                && !Hint.anyIn(header, Hint.PERSONAL, Hint.OLD)
+                && !ListKeywords.anyIn(header, ListKeywords.PERSONAL, ListKeywords.OLD)
                 && !any(cell -> cell.contains("@"));
     }
 

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName.Match;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
@@ -80,13 +80,15 @@ public final class ColumnGuess {
         assignFirstMatch(Meaning.MEMBER_NUMBER, Column::hasMemberNumbers);
         if (withAddress) {
             assignFirstMatch(
-                    Meaning.HOUSE_NUMBER, one -> one.isPostal(Hint.HOUSE_NUMBER) && one.isShort());
+                    Meaning.HOUSE_NUMBER,
+                    one -> one.isPostal(ListKeywords.HOUSE_NUMBER) && one.isShort());
             assignFirstMatch(
-                    Meaning.TOWN, one -> one.isPostal(Hint.TOWN) && !one.mostly(Cells::hasDigit));
-            Predicate<Column> isCountry = one -> Hint.COUNTRY.isIn(one.header());
+                    Meaning.TOWN,
+                    one -> one.isPostal(ListKeywords.TOWN) && !one.mostly(Cells::hasDigit));
+            Predicate<Column> isCountry = one -> ListKeywords.COUNTRY.isIn(one.header());
             assignFirstMatch(Meaning.COUNTRY, isCountry.and(one -> !one.any(Cells::hasDigit)));
-            assignFirstMatch(Meaning.STREET, one -> one.isPostal(Hint.STREET));
-            assignFirstMatch(Meaning.POSTCODE, one -> one.isPostal(Hint.POSTCODE));
+            assignFirstMatch(Meaning.STREET, one -> one.isPostal(ListKeywords.STREET));
+            assignFirstMatch(Meaning.POSTCODE, one -> one.isPostal(ListKeywords.POSTCODE));
             Predicate<Column> followsStreet = one -> found.of(one.index() - 1) == Meaning.STREET;
             assignFirstMatch(Meaning.HOUSE_NUMBER, followsStreet.and(Column::isBareNumber));
         }
@@ -155,8 +157,8 @@ public final class ColumnGuess {
     }
 
     private boolean isUnit(Column column) {
-        return !Cells.plain(unit).isEmpty()
-                && Cells.plain(column.header()).equals(Cells.plain(unit));
+        return !Cells.normalize(unit).isEmpty()
+                && Cells.normalize(column.header()).equals(Cells.normalize(unit));
     }
 
     /** The numeric columns, except running numbers to the left of the person column. */

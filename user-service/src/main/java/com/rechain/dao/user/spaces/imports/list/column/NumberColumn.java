@@ -5,7 +5,7 @@ import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
 import com.rechain.dao.user.spaces.imports.list.cell.DecimalMark;
 import com.rechain.dao.user.spaces.imports.list.cell.Fractions;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import java.math.BigDecimal;
@@ -40,7 +40,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     static NumberColumn of(Column column, List<Row> people, List<Row> body) {
         // The weights may appear only in the rows of lots or subtotals.
         boolean standApart =
-                Hint.namesWeights(column.caption())
+                ListKeywords.namesWeights(column.caption())
                         && people.stream().allMatch(row -> row.cell(column.index()).isEmpty());
         Stream<String> cells =
                 (standApart ? body : people).stream().map(row -> row.cell(column.index()));
@@ -57,7 +57,7 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         if (column.isOverflow() || cells.stream().allMatch(isText.or(isDate))) {
             return false;
         }
-        if (Hint.anyIn(caption, Hint.VOTES, Hint.SHARES, Hint.SIZE)
+        if (ListKeywords.anyIn(caption, ListKeywords.VOTES, ListKeywords.SHARES, ListKeywords.SIZE)
                 || COUNT_OF.matcher(caption).find()) {
             return !(IDENTIFIER_HEADER.matcher(caption).find() && areDistinct());
         }
@@ -69,20 +69,25 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         Predicate<String> isNumber = cell -> NumberCell.of(cell, unit).isPresent();
         Predicate<String> isLikeOne =
                 cell -> NumberCell.unit(cell).startsWith("/") || cell.startsWith("=");
-        return 2 * cells.stream().filter(isNumber.or(isLikeOne).or(Hint::namesWeights)).count()
+        return 2
+                        * cells.stream()
+                                .filter(isNumber.or(isLikeOne).or(ListKeywords::namesWeights))
+                                .count()
                 >= cells.size();
     }
 
     /** Whether it holds member numbers, years, telephone numbers or postcodes. */
     private boolean isLabel() {
         String caption = column.caption();
-        boolean isNumbering = Hint.NUMBERING.isIn(caption) || ColumnName.isLabel(caption);
+        boolean isNumbering = ListKeywords.NUMBERING.isIn(caption) || ColumnName.isLabel(caption);
         // "Unit" names a flat, but "Unit factor" does not.
         boolean isOnlyNumbering =
                 IDENTIFIER_HEADER.matcher(caption).find()
-                        || Hint.NUMBERING.is(caption)
-                        || (isNumbering && Hint.anyIn(caption, Hint.MEMBER, Hint.LOT));
-        return (Hint.isPersonal(caption) && !addsUpToAWhole())
+                        || ListKeywords.NUMBERING.is(caption)
+                        || (isNumbering
+                                && ListKeywords.anyIn(
+                                        caption, ListKeywords.MEMBER, ListKeywords.LOT));
+        return (ListKeywords.isPersonal(caption) && !addsUpToAWhole())
                 || isOnlyNumbering
                 || (isNumbering
                         && areDistinct()
@@ -108,7 +113,8 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
     boolean isSuspect() {
         return column.isHidden()
                 || REMARK.matcher(column.header()).find()
-                || Hint.anyIn(column.caption(), Hint.BODY, Hint.OLD, Hint.FEE)
+                || ListKeywords.anyIn(
+                        column.caption(), ListKeywords.BODY, ListKeywords.OLD, ListKeywords.FEE)
                 || (column.header().isEmpty() && !column.caption().isEmpty())
                 || hasUnknownUnit();
     }
@@ -121,12 +127,13 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
 
     /** Whether the header and numbers could also be body weights. */
     boolean mayBeBodyWeights() {
-        return BODY_WEIGHT_HEADERS.contains(Cells.plain(column.header())) && areBetween(15, 330);
+        return BODY_WEIGHT_HEADERS.contains(Cells.normalize(column.header()))
+                && areBetween(15, 330);
     }
 
     /** Whether the header and numbers could also be musical parts, such as "Stimme 2". */
     boolean mayBeChoirParts() {
-        return Hint.VOICE.is(column.header()) && areBetween(1, 8) && !areBetween(1, 1);
+        return ListKeywords.VOICE.is(column.header()) && areBetween(1, 8) && !areBetween(1, 1);
     }
 
     /**
@@ -137,25 +144,25 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
         String caption = column.caption() + " " + column.example().replaceAll("[\\d.,]", "");
         if (column.isHidden()
                 || !hasNumbers()
-                || Hint.anyIn(caption, Hint.BODY, Hint.FEE)
-                || (mayBeChoirParts() && Cells.plain(caption).equals("stimme"))) {
+                || ListKeywords.anyIn(caption, ListKeywords.BODY, ListKeywords.FEE)
+                || (mayBeChoirParts() && Cells.normalize(caption).equals("stimme"))) {
             return -1;
         }
         boolean isSize =
-                Hint.SIZE.isIn(caption)
+                ListKeywords.SIZE.isIn(caption)
                         || (caption.isBlank() && !looksLikeNumbering())
                         || caption.matches(".*([%‰]|/10).*");
         boolean isShare =
-                Hint.SHARES.isIn(caption)
+                ListKeywords.SHARES.isIn(caption)
                         || NumberCell.commonUnit(cells).startsWith("/")
                         || !Fractions.numerators(cells).isEmpty();
-        boolean isVotes = Hint.VOTES.isIn(caption) && !Hint.RATE.isIn(caption);
+        boolean isVotes = ListKeywords.VOTES.isIn(caption) && !ListKeywords.RATE.isIn(caption);
         int byName = isVotes ? 12 : isShare ? 7 : isSize ? 2 : 0;
         boolean isSummed = addsUpToAWhole() || (byName == 0 && isSummedInTable());
         return byName
                 + (year() == 0 && isSummed ? 1 : 0)
-                + (Hint.NEW.isIn(caption) ? 2 : 0)
-                - (byName > 0 && Hint.OLD.isIn(caption) ? 2 : 0);
+                + (ListKeywords.NEW.isIn(caption) ? 2 : 0)
+                - (byName > 0 && ListKeywords.OLD.isIn(caption) ? 2 : 0);
     }
 
     /**
@@ -169,7 +176,9 @@ record NumberColumn(Column column, List<String> cells, List<Row> body) {
                         .filter(row -> !row.hidden() && !row.style(index).isStruck())
                         .filter(row -> NumberCell.isNumber(row.cell(index)))
                         .toList();
-        if (body.size() > MAX_SUMMED || rows.size() < 3 || Hint.SUMMED.isIn(column.caption())) {
+        if (body.size() > MAX_SUMMED
+                || rows.size() < 3
+                || ListKeywords.SUMMED.isIn(column.caption())) {
             return false;
         }
         for (DecimalMark mark : DecimalMark.values()) {

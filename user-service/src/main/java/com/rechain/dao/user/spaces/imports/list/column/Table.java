@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.imports.list.column;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
@@ -87,7 +87,7 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
             body.stream()
                     .limit(MAX_HEADER_ROW)
                     .takeWhile(row -> !row.has(PersonCell::isPerson))
-                    .filter(row -> row.count() > 1 && !row.hasAmount())
+                    .filter(row -> row.filledCount() > 1 && !row.hasAmount())
                     .reduce((_, last) -> last)
                     .ifPresent(lines::add);
         } else {
@@ -109,7 +109,8 @@ public record Table(List<Row> above, @Nullable Row header, List<Row> body) {
             boolean continues =
                     !parts.isEmpty()
                             && (DateCell.isDate(parts.getFirst())
-                                    || Hint.anyIn(parts.getFirst(), Hint.OLD, Hint.NEW));
+                                    || ListKeywords.anyIn(
+                                            parts.getFirst(), ListKeywords.OLD, ListKeywords.NEW));
             int from = column;
             while (continues && from > 0 && line.cell(from).isEmpty()) {
                 from--;

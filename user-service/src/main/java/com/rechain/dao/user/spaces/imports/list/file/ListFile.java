@@ -22,7 +22,7 @@ public record ListFile(
         boolean isEncodingGuessed,
         BitSet hiddenColumns,
         String suggestedSheet,
-        @Nullable Register register) {
+        @Nullable Register weightWorksheet) {
     /** A second sheet with weights and no email addresses, used if the rows have no weights. */
     public record Register(String name, List<Row> rows) {}
 

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.imports.list.file;
 
-import com.rechain.dao.user.spaces.imports.list.file.text.Texts;
-import com.rechain.dao.user.spaces.imports.list.file.workbook.Workbooks;
+import com.rechain.dao.user.spaces.imports.list.file.text.TextListReader;
+import com.rechain.dao.user.spaces.imports.list.file.workbook.WorkbookListReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.stream.IntStream;
@@ -21,7 +21,7 @@ public final class ListFiles {
     public static ListFile read(byte[] file, @Nullable Charset charset, @Nullable String sheet)
             throws IOException {
         if (isArchive(file)) {
-            return Workbooks.read(file, sheet);
+            return WorkbookListReader.read(file, sheet);
         }
         // Reject pre-2007 and password-protected Excel files, PDF, PNG, JPEG and RTF.
         if (startsWith(file, 0xD0, 0xCF, 0x11, 0xE0)
@@ -29,9 +29,9 @@ public final class ListFiles {
                 || startsWith(file, 0x89, 'P', 'N', 'G')
                 || startsWith(file, 0xFF, 0xD8, 0xFF)
                 || startsWith(file, '{', '\\', 'r', 't', 'f')) {
-            throw FileRefusals.damaged();
+            throw ListFileErrors.damaged();
         }
-        return Texts.read(file, charset);
+        return TextListReader.read(file, charset);
     }
 
     /** Whether the file is a ZIP archive, as workbooks are. */

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.imports.list.file;
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
 import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * @param index its position among the rows of the file, from 0. One line can have several rows
  * @param number its line in a text, its row in a sheet, or its position among contacts; from 1
  * @param cells the trimmed texts of its cells
- * @param numbers the columns that a workbook stores as numbers. Their text has a decimal point
+ * @param numericColumns the columns that a workbook stores as numbers. Their text has a decimal
+ *     point
  * @param hidden whether the sheet hides it, also by a filter
  * @param styles the styles of its cells; empty for text files
  */
@@ -30,7 +31,7 @@ public record Row(
         int index,
         int number,
         List<String> cells,
-        BitSet numbers,
+        BitSet numericColumns,
         boolean hidden,
         List<CellStyle> styles) {
     public Row {
@@ -47,7 +48,7 @@ public record Row(
         return cells.stream().filter(cell -> !cell.isEmpty());
     }
 
-    public long count() {
+    public long filledCount() {
         return filled().count();
     }
 
@@ -88,7 +89,10 @@ public record Row(
 
     /** Whether it is a row of headers, of which one names votes or shares. */
     public boolean hasWeightHeader() {
-        return count() > 1 && !hasAddress() && has(Hint::namesWeights) && !hasAmount();
+        return filledCount() > 1
+                && !hasAddress()
+                && has(ListKeywords::namesWeights)
+                && !hasAmount();
     }
 
     /** Whether a cell has a number that is not a year. */
@@ -132,7 +136,7 @@ public record Row(
             int column = columnOf.applyAsInt(i);
             texts.add(source.cell(column));
             cellStyles.add(source.style(column));
-            numberColumns.set(i, column >= 0 && source.numbers.get(column));
+            numberColumns.set(i, column >= 0 && source.numericColumns.get(column));
         }
         return new Row(index, number, texts, numberColumns, hidden, cellStyles);
     }

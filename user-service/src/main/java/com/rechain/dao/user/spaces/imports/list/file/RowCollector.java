@@ -58,8 +58,8 @@ public final class RowCollector {
         if (!heading.isEmpty() && !table.isEmpty()) {
             add(table.getFirst().number() - 1, List.of(heading + ":"));
         }
-        table.forEach(
-                row -> add(row.number(), row.cells(), row.numbers(), row.hidden(), row.styles()));
+        table.forEach(row ->
+                add(row.number(), row.cells(), row.numericColumns(), row.hidden(), row.styles()));
     }
 
     public List<Row> rows() {
@@ -67,7 +67,7 @@ public final class RowCollector {
     }
 
     public static ProblemException tooLarge() {
-        return FileRefusals.tooLarge(
+        return ListFileErrors.tooLarge(
                 "A file can have at most %d rows, %d columns and %d cells"
                         .formatted(MAX_ROWS, MAX_COLUMNS, MAX_CELLS));
     }

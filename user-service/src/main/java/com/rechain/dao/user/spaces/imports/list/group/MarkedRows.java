@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.imports.list.group;
 
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.ColumnName;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.column.Column;
@@ -74,7 +74,8 @@ public final class MarkedRows {
 
     /** Whether a cell may be a legend for the mark of people without a vote. */
     public static boolean isLegend(String cell) {
-        return Hint.GONE.isIn(cell) || (cell.contains("=") && Hint.FORMER.isIn(cell));
+        return ListKeywords.GONE.isIn(cell)
+                || (cell.contains("=") && ListKeywords.FORMER.isIn(cell));
     }
 
     /** An old telephone number that is struck out says nothing about the person. */

@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.imports.list.group;
 
 import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.DateCell;
-import com.rechain.dao.user.spaces.imports.list.cell.Hint;
+import com.rechain.dao.user.spaces.imports.list.cell.ListKeywords;
 import com.rechain.dao.user.spaces.imports.list.cell.Meaning;
 import com.rechain.dao.user.spaces.imports.list.cell.NumberCell;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonCell;
@@ -69,18 +69,21 @@ public final class StatusColumn {
                 || column.name().meaning().isPerson()) {
             return List.of();
         }
-        boolean isEnd = Hint.anyIn(caption, Hint.END, Hint.GONE, Hint.FORMER);
+        boolean isEnd =
+                ListKeywords.anyIn(
+                        caption, ListKeywords.END, ListKeywords.GONE, ListKeywords.FORMER);
         if (!isEnd
-                && Hint.isPersonal(caption)
-                && !mostly(Hint.ACTIVE::isIn)
-                && !Hint.anyIn(caption, Hint.STATUS, Hint.VOTES, Hint.REMARK)) {
+                && ListKeywords.isPersonal(caption)
+                && !mostly(ListKeywords.ACTIVE::isIn)
+                && !ListKeywords.anyIn(
+                        caption, ListKeywords.STATUS, ListKeywords.VOTES, ListKeywords.REMARK)) {
             return byValue(StatusColumn::indicatesFormerMember, _ -> true);
         }
         if (mostly(value -> isYes(value) || isNo(value))
                 && byValue.keySet().stream().noneMatch(value -> value.matches("[2-9]|\\d\\d+"))) {
             return byTick(isEnd);
         }
-        if (mostly(DateCell::isDate) && !Hint.REMARK.isIn(caption)) {
+        if (mostly(DateCell::isDate) && !ListKeywords.REMARK.isIn(caption)) {
             return byDate(isEnd, today);
         }
         return byWords(isEnd);
@@ -89,8 +92,9 @@ public final class StatusColumn {
     private boolean isAnnotatedName(String name) {
         return ANNOTATED.matcher(name).find()
                 || indicatesFormerMember(name)
-                || Hint.TOTAL.is(name)
-                || (meaning == Meaning.EMAIL && (Hint.FORMER.isIn(name) || Cells.hasDigit(name)));
+                || ListKeywords.TOTAL.is(name)
+                || (meaning == Meaning.EMAIL
+                        && (ListKeywords.FORMER.isIn(name) || Cells.hasDigit(name)));
     }
 
     private List<RowGroup> byTick(boolean isEnd) {
@@ -98,8 +102,8 @@ public final class StatusColumn {
             return byValue(value -> !isNo(value), _ -> true);
         }
         boolean entitles =
-                Hint.ENTITLED.isIn(caption)
-                        && (Hint.VOTES.isIn(caption) || Cells.words(caption).size() == 1);
+                ListKeywords.ENTITLED.isIn(caption)
+                        && (ListKeywords.VOTES.isIn(caption) || Cells.words(caption).size() == 1);
         long ticked = rows(StatusColumn::isYes).size();
         if (!entitles && byValue.size() == 1 && blank.isEmpty()) {
             return List.of();
@@ -128,7 +132,7 @@ public final class StatusColumn {
                         .filter(value -> !NumberCell.isNumber(value) && value.matches(".*\\d{4}.*"))
                         .anyMatch(value ->
                                 DateCell.latest(value).filter(today::isBefore).isPresent());
-        boolean tellsYearPaid = Hint.FEE.isIn(caption) && past.size() < rowCount;
+        boolean tellsYearPaid = ListKeywords.FEE.isIn(caption) && past.size() < rowCount;
         if (isEnd || isRare || hasFuture || tellsYearPaid) {
             groups.add(group("past", example(past), past, !isEnd || past.size() == rowCount));
         }
@@ -141,9 +145,9 @@ public final class StatusColumn {
 
     private List<RowGroup> byWords(boolean isEnd) {
         Predicate<String> isFormer =
-                value -> indicatesFormerMember(value) || Hint.FORMER.isIn(value);
+                value -> indicatesFormerMember(value) || ListKeywords.FORMER.isIn(value);
         if (mostly(NumberCell::isNumber)
-                && (byValue.size() == rowCount || !Hint.STATUS.isIn(caption))) {
+                && (byValue.size() == rowCount || !ListKeywords.STATUS.isIn(caption))) {
             return byValue(
                     isFormer.and(value -> !NumberCell.isNumber(value)),
                     StatusColumn::indicatesFormerMember);
@@ -156,15 +160,16 @@ public final class StatusColumn {
             return groups;
         }
         boolean isRemark =
-                Hint.REMARK.isIn(caption)
+                ListKeywords.REMARK.isIn(caption)
                         ? byValue.size() > 1 || !blank.isEmpty()
                         : (isEnd || caption.isEmpty())
                                 ? !blank.isEmpty() || mostly(value -> value.startsWith("“"))
-                                : 2 * blank.size() > rowCount && !Hint.OFFICE.isIn(caption);
+                                : 2 * blank.size() > rowCount && !ListKeywords.OFFICE.isIn(caption);
         // If most rows share a value, the other rows are exceptions, whatever the header.
         String usual =
                 byValue.entrySet().stream()
-                        .filter(one -> one.getValue().size() > 2 && !Hint.OFFICE.isIn(caption))
+                        .filter(one ->
+                                one.getValue().size() > 2 && !ListKeywords.OFFICE.isIn(caption))
                         .filter(one -> 5 * one.getValue().size() >= 3 * rowCount)
                         .map(Map.Entry::getKey)
                         .findFirst()
@@ -173,7 +178,11 @@ public final class StatusColumn {
                 value ->
                         isRemark
                                 || (usual != null && !value.equals(usual))
-                                || Hint.anyIn(value, Hint.GONE, Hint.FORMER, Hint.LIMITED)
+                                || ListKeywords.anyIn(
+                                        value,
+                                        ListKeywords.GONE,
+                                        ListKeywords.FORMER,
+                                        ListKeywords.LIMITED)
                                 || DEAD.matcher(value).find()
                                 || value.endsWith("*"),
                 StatusColumn::indicatesFormerMember);
@@ -182,17 +191,17 @@ public final class StatusColumn {
     private boolean isStatus() {
         boolean areCodes = byValue.size() == rowCount && mostly(Cells::hasDigit);
         return !areCodes
-                && !Hint.VOICE.is(caption)
-                && (Hint.anyIn(caption, Hint.STATUS, Hint.VOTES)
-                        || mostly(Hint.ACTIVE::isIn)
-                        || (2 * byValue.size() <= rowCount && Hint.ENTITLED.isIn(caption)));
+                && !ListKeywords.VOICE.is(caption)
+                && (ListKeywords.anyIn(caption, ListKeywords.STATUS, ListKeywords.VOTES)
+                        || mostly(ListKeywords.ACTIVE::isIn)
+                        || (2 * byValue.size() <= rowCount && ListKeywords.ENTITLED.isIn(caption)));
     }
 
     /** "Active" is ordinary, but "no longer active" is not. */
     private static boolean isOrdinary(String value) {
-        return Hint.ORDINARY.is(value)
-                || (Hint.ORDINARY.isIn(value)
-                        && Cells.words(value).stream().allMatch(Hint.ORDINARY::isIn));
+        return ListKeywords.ORDINARY.is(value)
+                || (ListKeywords.ORDINARY.isIn(value)
+                        && Cells.words(value).stream().allMatch(ListKeywords.ORDINARY::isIn));
     }
 
     private List<RowGroup> byValue(Predicate<String> standsOut, Predicate<String> isGone) {
@@ -202,7 +211,7 @@ public final class StatusColumn {
                 groups.add(group(value, value, rows, !isGone.test(value)));
             }
         });
-        return RowGroup.fewer(groups);
+        return RowGroup.mergeIfTooMany(groups);
     }
 
     private RowGroup group(String key, String value, List<Row> rows, boolean isLikelyMeant) {
@@ -232,14 +241,14 @@ public final class StatusColumn {
     }
 
     private static boolean indicatesFormerMember(String value) {
-        return DEAD.matcher(value).find() || Hint.GONE.isIn(value);
+        return DEAD.matcher(value).find() || ListKeywords.GONE.isIn(value);
     }
 
     private static boolean isYes(String value) {
-        return Hint.YES.is(value) || TICK.matcher(value).matches();
+        return ListKeywords.YES.is(value) || TICK.matcher(value).matches();
     }
 
     private static boolean isNo(String value) {
-        return Hint.NO.is(value) || CROSS.matcher(value).matches();
+        return ListKeywords.NO.is(value) || CROSS.matcher(value).matches();
     }
 }

@@ -2,9 +2,9 @@ package com.rechain.dao.user.spaces.members.invitation.admin;
 
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.user.spaces.core.changelog.Change;
 import com.rechain.dao.user.spaces.core.changelog.ChangeKind;
 import com.rechain.dao.user.spaces.core.changelog.ChangeLog;
+import com.rechain.dao.user.spaces.core.changelog.LoggedChange;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
@@ -13,8 +13,8 @@ import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee.Address;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationAssessment;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationValidityQueries;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
-import com.rechain.dao.user.spaces.members.invitation.validity.SpaceFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -69,13 +69,13 @@ class AddressCorrections {
         if (!(old.invitee() instanceof Address from) || from.mailbox().isEmpty()) {
             return new InviteOutcome.NoAddress();
         }
-        if (review.keepValid(old.spaceId(), List.of(old)).isEmpty()) {
+        if (review.endInvalidAndKeepValid(old.spaceId(), List.of(old)).isEmpty()) {
             return new InviteOutcome.Closed();
         }
         if (from.equals(to)) {
             return new InviteOutcome.AlreadyInvited(invitations.view(old.id()));
         }
-        if (!mails.allows(old.spaceId(), 1)) {
+        if (!mails.isWithinDailyLimit(old.spaceId(), 1)) {
             return new InviteOutcome.TooManyMails(Duration.ofHours(1));
         }
         return obstacle(old, to, now).orElseGet(() -> replace(old, from, to, editorId, now));
@@ -85,7 +85,9 @@ class AddressCorrections {
         InvitationAssessment assessment = review.reviewPeople(old.spaceId(), List.of(to));
         MembershipState state = assessment.person(to).state();
         InvitedPerson answerer =
-                primary.call(c -> new SpaceFacts(c, old.spaceId()).answerers(Set.of(to.mailbox())))
+                primary.call(c ->
+                                new InvitationValidityQueries(c, old.spaceId())
+                                        .lastRespondents(Set.of(to.mailbox())))
                         .get(to.mailbox());
         if (state == MembershipState.ACTIVE
                 || (answerer != null && answerer.state() == MembershipState.ACTIVE)) {
@@ -113,7 +115,7 @@ class AddressCorrections {
         log.add(
                 spaceId,
                 ChangeLog.Author.person(editorId, now),
-                List.of(new Change(ChangeKind.INVITATION, null, old.id(), replacement.id())));
+                List.of(new LoggedChange(ChangeKind.INVITATION, null, old.id(), replacement.id())));
         return new InviteOutcome.Invited(invitations.view(replacement.id()));
     }
 

@@ -102,7 +102,7 @@ public class InvitationResource {
         int size = PageLimit.of(limit);
         InvitationState wanted = EnumParameters.of("state", state, InvitationState.values());
         boolean onlyUndelivered = Boolean.TRUE.equals(undelivered);
-        return lists.answer(
+        return lists.respondIfAdmin(
                 idOrSlug, space -> reads.list(space, wanted, onlyUndelivered, size, cursor));
     }
 

@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.core.roster.Roster;
 import com.rechain.dao.user.spaces.core.space.SpaceService;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
@@ -14,11 +14,11 @@ import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
 import com.rechain.dao.user.spaces.members.invitation.InvitationMails;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.AlreadyInvited;
 import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.AlreadyMember;
 import com.rechain.dao.user.spaces.members.invitation.admin.InviteOutcome.Closed;
@@ -63,7 +63,7 @@ class InvitationService {
     private final InvitationMails mails;
     private final WeightLedger ledger;
     private final Primary primary;
-    private final KeptMemberships kept;
+    private final ReservedMemberships reservations;
     private final SpaceKinds kinds;
 
     InvitationService(
@@ -76,9 +76,9 @@ class InvitationService {
             InvitationMails mails,
             WeightLedger ledger,
             Primary primary,
-            KeptMemberships kept,
+            ReservedMemberships reservations,
             SpaceKinds kinds) {
-        this.kept = kept;
+        this.reservations = reservations;
         this.spaces = spaces;
         this.roster = roster;
         this.invitations = invitations;
@@ -99,7 +99,7 @@ class InvitationService {
             return new UnknownSpace();
         }
         ledger.lockExisting(space.id());
-        Offer offer = request.offer();
+        InvitationOffer offer = request.offer();
         if (!mayOffer(space.id(), editorId, offer.role())) {
             return new NotAllowed();
         }
@@ -119,7 +119,7 @@ class InvitationService {
         if (isReserved(space.id(), invitee)) {
             return new AlreadyMember();
         }
-        if (invitee.kind() != InvitationKind.LINK && !mails.allows(space.id(), 1)) {
+        if (invitee.kind() != InvitationKind.LINK && !mails.isWithinDailyLimit(space.id(), 1)) {
             return new TooManyMails(Duration.ofHours(1));
         }
         Sent sent = sending.send(space.id(), invitee, offer, request.validFor(), editorId);
@@ -161,7 +161,7 @@ class InvitationService {
     }
 
     private InviteOutcome resend(Invitation invitation, Instant now) {
-        if (review.keepValid(invitation.spaceId(), List.of(invitation)).isEmpty()) {
+        if (review.endInvalidAndKeepValid(invitation.spaceId(), List.of(invitation)).isEmpty()) {
             return new Closed();
         }
         if (!invitation.isOpenLink()) {
@@ -169,7 +169,7 @@ class InvitationService {
             if (wait.isPositive()) {
                 return new TooManyMails(wait);
             }
-            if (!mails.allows(invitation.spaceId(), 1)) {
+            if (!mails.isWithinDailyLimit(invitation.spaceId(), 1)) {
                 return new TooManyMails(Duration.ofHours(1));
             }
         }
@@ -204,9 +204,9 @@ class InvitationService {
     /** Whether a membership is reserved for the invitee, who would otherwise count twice. */
     private boolean isReserved(UUID spaceId, Invitee invitee) {
         return switch (invitee) {
-            case Invitee.Account(UUID id) -> kept.forAccount(spaceId, id).isPresent();
+            case Invitee.Account(UUID id) -> reservations.forAccount(spaceId, id).isPresent();
             case Invitee.Address(_, String mailbox) ->
-                    !kept.forMailboxes(spaceId, List.of(mailbox)).isEmpty();
+                    !reservations.forMailboxes(spaceId, List.of(mailbox)).isEmpty();
             case Invitee.LinkHolder _ -> false;
         };
     }

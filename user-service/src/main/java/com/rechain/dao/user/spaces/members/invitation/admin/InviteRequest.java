@@ -8,8 +8,8 @@ import com.rechain.dao.user.shared.text.LanguageTag;
 import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.shared.text.email.EmailForm;
 import com.rechain.dao.user.spaces.core.weight.Weight;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import jakarta.validation.constraints.AssertTrue;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -88,8 +88,8 @@ public record InviteRequest(
         return Boolean.TRUE.equals(openLink);
     }
 
-    Offer offer() {
-        return new Offer(
+    InvitationOffer offer() {
+        return new InvitationOffer(
                 role == null ? SpaceRole.MEMBER : role,
                 Weight.ofValidated(weight),
                 message == null ? "" : message,

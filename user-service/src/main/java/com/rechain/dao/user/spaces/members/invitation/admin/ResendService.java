@@ -91,7 +91,7 @@ class ResendService {
     }
 
     /** The invitations that one batch examined, and how many of them it resent. */
-    private record Step(List<Invitation> due, int sent) {}
+    private record ResendBatch(List<Invitation> due, int sent) {}
 
     private int resend(UUID spaceId, UUID editorId, int max) {
         int sent = 0;
@@ -99,7 +99,7 @@ class ResendService {
         while (sent < max) {
             UUID after = lastId;
             int batchSize = Math.min(BATCH_SIZE, max - sent);
-            Step step =
+            ResendBatch step =
                     QuarkusTransaction.requiringNew()
                             .call(() -> resend(spaceId, editorId, after, batchSize));
             if (step.due().isEmpty()) {
@@ -111,18 +111,18 @@ class ResendService {
         return sent;
     }
 
-    private Step resend(UUID spaceId, UUID editorId, UUID after, int max) {
+    private ResendBatch resend(UUID spaceId, UUID editorId, UUID after, int max) {
         Instant now = ledger.lockExisting(spaceId);
         List<SpaceRole> roles = offerableRoles(spaceId, editorId);
         if (roles.isEmpty()) {
-            return new Step(List.of(), 0);
+            return new ResendBatch(List.of(), 0);
         }
         Instant sentUntil = now.minus(InvitationService.MIN_RESEND_INTERVAL);
         List<Invitation> due =
                 primary.call(c ->
                         InvitationRows.sentUntil(c, spaceId, roles, sentUntil, now, after, max));
-        List<Invitation> valid = review.keepValid(spaceId, due);
+        List<Invitation> valid = review.endInvalidAndKeepValid(spaceId, due);
         valid.forEach(invitations::renew);
-        return new Step(due, valid.size());
+        return new ResendBatch(due, valid.size());
     }
 }

@@ -28,8 +28,8 @@ import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Decli
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Joined;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.NeedsOwnInvitation;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.UnknownInvitation;
-import com.rechain.dao.user.spaces.members.invitation.answer.InvitedNewcomer.Reading;
-import com.rechain.dao.user.spaces.members.invitation.takeover.Takeovers;
+import com.rechain.dao.user.spaces.members.invitation.answer.InviteeSignUpForm.SignUpValidation;
+import com.rechain.dao.user.spaces.members.invitation.takeover.MembershipTakeovers;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
@@ -55,21 +55,21 @@ public class AcceptInvitationAction implements SignInAction {
     private static final int HANDLE_ATTEMPTS = 10;
 
     private final InvitationAnswers answering;
-    private final NewcomerRegistration newcomers;
+    private final InviteeRegistration newcomers;
     private final MailedInvitations mailed;
     private final LoginConfig login;
     private final SecurityLog log;
     private final UnconfirmedAccounts unconfirmed;
-    private final Takeovers takeovers;
+    private final MembershipTakeovers takeovers;
 
     AcceptInvitationAction(
             InvitationAnswers answering,
-            NewcomerRegistration newcomers,
+            InviteeRegistration newcomers,
             MailedInvitations mailed,
             LoginConfig login,
             SecurityLog log,
             UnconfirmedAccounts unconfirmed,
-            Takeovers takeovers) {
+            MembershipTakeovers takeovers) {
         this.takeovers = takeovers;
         this.answering = answering;
         this.newcomers = newcomers;
@@ -86,14 +86,14 @@ public class AcceptInvitationAction implements SignInAction {
 
     @Override
     public List<LinkField> fields(MailLink link) {
-        return mailed.ofNewcomer(link).isPresent()
+        return mailed.findIfWithoutAccount(link).isPresent()
                 ? List.of(LinkField.DISPLAY_NAME, LinkField.HANDLE, LinkField.PASSWORD)
                 : List.of();
     }
 
     @Override
     public Optional<List<LinkField>> signInFields(MailLink link) {
-        return mailed.ofNewcomer(link)
+        return mailed.findIfWithoutAccount(link)
                 .map(invitation -> {
                     List<LinkField> fields = new ArrayList<>();
                     if (invitation.offer().name() == null) {
@@ -117,7 +117,7 @@ public class AcceptInvitationAction implements SignInAction {
         if (invitation == null) {
             return new Spent();
         }
-        Optional<UUID> holder = mailed.holder(invitation, link);
+        Optional<UUID> holder = mailed.findAcceptingAccount(invitation, link);
         if (holder.isEmpty() && MailedInvitations.isForAccount(invitation)) {
             return new Spent();
         }
@@ -134,7 +134,7 @@ public class AcceptInvitationAction implements SignInAction {
 
     @Override
     public <T> Proof<T> prove(MailLink link, LinkAnswers answers, Function<UUID, T> signIn) {
-        return mailed.ofNewcomer(link)
+        return mailed.findIfWithoutAccount(link)
                 .map(invitation -> registerWithFreeHandle(link, invitation, answers, signIn))
                 .orElseGet(Proof.Spent::new);
     }
@@ -180,11 +180,11 @@ public class AcceptInvitationAction implements SignInAction {
         if (address == null) {
             return new Proof.Spent<>();
         }
-        return switch (InvitedNewcomer.read(answers, address, needsPassword)) {
-            case Reading.Mistaken(Problem problem) -> new Proof.Refused<>(problem);
-            case Reading.Complete(InvitedNewcomer newcomer) ->
+        return switch (InviteeSignUpForm.read(answers, address, needsPassword)) {
+            case SignUpValidation.InvalidForm(Problem problem) -> new Proof.Refused<>(problem);
+            case SignUpValidation.ValidForm(InviteeSignUpForm newcomer) ->
                     newcomers
-                            .flaw(newcomer)
+                            .passwordProblem(newcomer)
                             .or(() -> unconfirmed.refusal(link, answers))
                             .<Proof<T>>map(Proof.Refused::new)
                             .orElseGet(() -> register(link, invitation, newcomer, signIn));
@@ -194,7 +194,7 @@ public class AcceptInvitationAction implements SignInAction {
     private <T> Proof<T> register(
             MailLink link,
             Invitation invitation,
-            InvitedNewcomer newcomer,
+            InviteeSignUpForm newcomer,
             Function<UUID, T> signIn) {
         PasswordHash hash = newcomers.hash(newcomer);
         return accept(

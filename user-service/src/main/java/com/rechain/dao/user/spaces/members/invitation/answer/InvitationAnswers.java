@@ -11,12 +11,12 @@ import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.OpenLinks;
+import com.rechain.dao.user.spaces.members.invitation.OpenInvitationTokens;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Closed;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Declined;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.Joined;
 import com.rechain.dao.user.spaces.members.invitation.answer.AnswerOutcome.UnknownInvitation;
-import com.rechain.dao.user.spaces.members.invitation.takeover.Takeovers;
+import com.rechain.dao.user.spaces.members.invitation.takeover.MembershipTakeovers;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -33,24 +33,24 @@ import java.util.function.Supplier;
 public class InvitationAnswers {
     private final AccountService accounts;
     private final Invitations invitations;
-    private final OpenLinks links;
+    private final OpenInvitationTokens links;
     private final MailLinks mailLinks;
     private final InvitationReview review;
-    private final Admissions admissions;
+    private final InviteeAdmissions admissions;
     private final WeightLedger ledger;
     private final UnconfirmedAccounts unconfirmed;
-    private final Takeovers takeovers;
+    private final MembershipTakeovers takeovers;
 
     InvitationAnswers(
             AccountService accounts,
             Invitations invitations,
-            OpenLinks links,
+            OpenInvitationTokens links,
             MailLinks mailLinks,
             InvitationReview review,
-            Admissions admissions,
+            InviteeAdmissions admissions,
             WeightLedger ledger,
             UnconfirmedAccounts unconfirmed,
-            Takeovers takeovers) {
+            MembershipTakeovers takeovers) {
         this.takeovers = takeovers;
         this.accounts = accounts;
         this.invitations = invitations;
@@ -73,7 +73,7 @@ public class InvitationAnswers {
     /** Accepts the invitation by which an account may join this space, if there is one. */
     @Transactional(TxType.MANDATORY)
     public Optional<MemberView> acceptPending(UUID spaceId, UUID accountId, Instant now) {
-        Optional<MemberView> taken = takeovers.take(spaceId, accountId, now);
+        Optional<MemberView> taken = takeovers.takeOver(spaceId, accountId, now);
         if (taken.isPresent()) {
             return taken;
         }
@@ -118,13 +118,13 @@ public class InvitationAnswers {
         MailLink mailed = mailLinks.open(token).orElse(null);
         if (mailed == null) {
             return mailLinks
-                    .used(token)
+                    .findUsed(token)
                     .flatMap(this::invitation)
                     .flatMap(invitation -> admissions.acceptedBefore(invitation, accountId))
                     .orElseGet(UnknownInvitation::new);
         }
         return invitation(mailed)
-                .filter(invitation -> invitation.invitee().canBe(accountId))
+                .filter(invitation -> invitation.invitee().mayBeAcceptedBy(accountId))
                 .map(invitation -> join(mailed, invitation, accountId))
                 .orElseGet(UnknownInvitation::new);
     }

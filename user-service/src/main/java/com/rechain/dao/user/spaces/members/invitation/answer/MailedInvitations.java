@@ -51,7 +51,7 @@ class MailedInvitations {
                     SpaceView space =
                             spaces.find(new SpaceKey.ById(invitation.spaceId())).orElseThrow();
                     Optional<AccountView> accepting =
-                            holder(invitation, link).flatMap(accounts::find);
+                            findAcceptingAccount(invitation, link).flatMap(accounts::find);
                     words.put("space", space.name());
                     words.put("spaceId", space.id().toString());
                     words.put("slug", space.slug());
@@ -68,7 +68,7 @@ class MailedInvitations {
                             accepting.map(AccountView::locale).orElse(invitation.offer().locale()));
                 });
         unconfirmed
-                .of(link)
+                .findForLink(link)
                 .ifPresent(account -> words.put("unconfirmedAccount", account.handle()));
         Map<String, String> known = new HashMap<>();
         words.forEach(
@@ -82,9 +82,10 @@ class MailedInvitations {
     }
 
     /** The invitation of the link, if the person has no account yet. */
-    Optional<Invitation> ofNewcomer(MailLink link) {
+    Optional<Invitation> findIfWithoutAccount(MailLink link) {
         return invitation(link)
-                .filter(found -> !isForAccount(found) && holder(found, link).isEmpty());
+                .filter(found ->
+                        !isForAccount(found) && findAcceptingAccount(found, link).isEmpty());
     }
 
     static boolean isForAccount(Invitation invitation) {
@@ -92,12 +93,12 @@ class MailedInvitations {
     }
 
     /** The account that has confirmed the link's email address, if it may accept. */
-    Optional<UUID> holder(Invitation invitation, MailLink link) {
+    Optional<UUID> findAcceptingAccount(Invitation invitation, MailLink link) {
         UUID spaceId = invitation.spaceId();
         return PersonReference.parse(PersonReference.Kind.EMAIL, link.address())
                 .map(person -> primary.call(c -> InviteeLookup.find(c, spaceId, List.of(person))))
                 .flatMap(found -> found.values().stream().findFirst())
                 .map(InviteeLookup.InviteeAccount::accountId)
-                .filter(invitation.invitee()::canBe);
+                .filter(invitation.invitee()::mayBeAcceptedBy);
     }
 }

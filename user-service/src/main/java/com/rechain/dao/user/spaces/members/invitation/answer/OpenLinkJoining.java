@@ -19,7 +19,7 @@ import com.rechain.dao.user.shared.text.Handle;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.shared.web.Client;
 import com.rechain.dao.user.shared.web.UserProblem;
-import com.rechain.dao.user.spaces.members.invitation.answer.InvitedNewcomer.Reading;
+import com.rechain.dao.user.spaces.members.invitation.answer.InviteeSignUpForm.SignUpValidation;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.UUID;
 @ApplicationScoped
 public class OpenLinkJoining {
     private final InvitationAnswers answering;
-    private final NewcomerRegistration newcomers;
+    private final InviteeRegistration newcomers;
     private final AccountService accounts;
     private final LoginService logins;
     private final SessionService sessions;
@@ -40,7 +40,7 @@ public class OpenLinkJoining {
 
     OpenLinkJoining(
             InvitationAnswers answering,
-            NewcomerRegistration newcomers,
+            InviteeRegistration newcomers,
             AccountService accounts,
             LoginService logins,
             SessionService sessions,
@@ -88,17 +88,17 @@ public class OpenLinkJoining {
                             .with("This is not an e-mail address.")
                             .because("email", "email", "is not an e-mail address"));
         }
-        return switch (InvitedNewcomer.read(answers, address.get(), true)) {
-            case Reading.Mistaken(Problem problem) -> new Refused(problem);
-            case Reading.Complete(InvitedNewcomer newcomer) ->
+        return switch (InviteeSignUpForm.read(answers, address.get(), true)) {
+            case SignUpValidation.InvalidForm(Problem problem) -> new Refused(problem);
+            case SignUpValidation.ValidForm(InviteeSignUpForm newcomer) ->
                     newcomers
-                            .flaw(newcomer)
+                            .passwordProblem(newcomer)
                             .<LinkOutcome>map(Refused::new)
                             .orElseGet(() -> register(token, newcomer));
         };
     }
 
-    private LinkOutcome register(String token, InvitedNewcomer newcomer) {
+    private LinkOutcome register(String token, InviteeSignUpForm newcomer) {
         PasswordHash hash = newcomers.hash(newcomer);
         try {
             UUID registered =

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation.answer;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -50,7 +50,7 @@ public class OpenLinkResource {
         return reads.byLink(token)
                 .map(offer ->
                         Response.ok(offer)
-                                .header(HttpHeaders.CACHE_CONTROL, Caching.NO_STORE)
+                                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.NO_STORE)
                                 .build())
                 .orElseGet(() ->
                         ProblemResponses.of(

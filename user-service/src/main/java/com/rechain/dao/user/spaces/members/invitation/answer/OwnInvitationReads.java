@@ -8,10 +8,10 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.lookup.AccountReads;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.account.lookup.WalletView;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
-import com.rechain.dao.user.spaces.members.invitation.OpenLinks;
+import com.rechain.dao.user.spaces.members.invitation.OpenInvitationTokens;
 import com.rechain.dao.user.spaces.members.invitation.answer.OwnInvitationView.SpaceOffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
@@ -33,7 +33,7 @@ public class OwnInvitationReads {
             LEFT JOIN account a ON a.id = i.invited_by
             WHERE ((i.state = 'PENDING' AND i.expires_at > ?) OR %s) AND \
             """
-                    .formatted(KeptMemberships.IS_KEEPING);
+                    .formatted(ReservedMemberships.RESERVES_MEMBERSHIP);
     private static final String OWN =
             """
             (i.account_id = ? OR i.mailbox = ?) AND i.id < ? AND NOT EXISTS (
@@ -44,10 +44,11 @@ public class OwnInvitationReads {
 
     private final ReplicaReads reads;
     private final AccountReads accounts;
-    private final OpenLinks links;
+    private final OpenInvitationTokens links;
     private final Clock clock;
 
-    OwnInvitationReads(ReplicaReads reads, AccountReads accounts, OpenLinks links, Clock clock) {
+    OwnInvitationReads(
+            ReplicaReads reads, AccountReads accounts, OpenInvitationTokens links, Clock clock) {
         this.reads = reads;
         this.accounts = accounts;
         this.links = links;
@@ -61,7 +62,7 @@ public class OwnInvitationReads {
     Page<OwnInvitationView> list(UUID accountId, int limit, @Nullable String cursor) {
         UUID before = Cursor.before(cursor);
         String mailbox =
-                accounts.own(accountId).flatMap(AccountView::confirmedMailbox).orElse(null);
+                accounts.findOwn(accountId).flatMap(AccountView::confirmedMailbox).orElse(null);
         List<OwnInvitationView> rows =
                 reads.read(c ->
                         Sql.of(WAITING)

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.members.invitation.answer;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.PageLimit;
 import com.rechain.dao.platform.openapi.Problems;
@@ -59,7 +59,7 @@ public class OwnInvitationResource {
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
         return Response.ok(reads.list(caller.require().userId(), size, cursor))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 

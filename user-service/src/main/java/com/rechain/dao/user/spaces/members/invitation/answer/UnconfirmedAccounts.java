@@ -4,7 +4,7 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.EmailOwnership;
 import com.rechain.dao.user.identity.account.lookup.AccountStatus;
 import com.rechain.dao.user.identity.account.lookup.AccountView;
 import com.rechain.dao.user.identity.link.LinkKind;
@@ -32,14 +32,14 @@ class UnconfirmedAccounts {
             "SELECT 1 FROM membership WHERE account_id = ? AND state = 'ACTIVE' LIMIT 1";
 
     private final AccountService accounts;
-    private final AddressOwnership addresses;
+    private final EmailOwnership addresses;
     private final MailLinks links;
     private final Primary primary;
     private final SecurityLog log;
 
     UnconfirmedAccounts(
             AccountService accounts,
-            AddressOwnership addresses,
+            EmailOwnership addresses,
             MailLinks links,
             Primary primary,
             SecurityLog log) {
@@ -50,7 +50,7 @@ class UnconfirmedAccounts {
         this.log = log;
     }
 
-    Optional<AccountView> of(MailLink link) {
+    Optional<AccountView> findForLink(MailLink link) {
         return EmailAddress.parse(link.address())
                 .flatMap(accounts::findByEmail)
                 .filter(UnconfirmedAccounts::isUnconfirmed);
@@ -58,7 +58,8 @@ class UnconfirmedAccounts {
 
     /** Refuses a second account if the first is in a space, unless the person asks for one. */
     Optional<Problem> refusal(MailLink link, LinkAnswers answers) {
-        return of(link).filter(account ->
+        return findForLink(link)
+                .filter(account ->
                         !Boolean.TRUE.equals(answers.newAccount()) && isInASpace(account.id()))
                 .map(_ ->
                         UserProblem.EMAIL_TAKEN.with(

@@ -9,7 +9,7 @@ import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import java.math.BigInteger;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,18 +25,19 @@ record InviteeLine(
         String place,
         PersonReference person,
         String text,
-        Offer offer,
+        InvitationOffer offer,
         // Null is omitted, so that the idempotency hash of older requests stays the same.
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MemberDetails details) {
 
     /** Builds a line. The default offer fills its empty cells. */
-    static InviteeLine of(ListLine line, Offer defaults, PeopleList list, SpaceView space) {
+    static InviteeLine of(
+            ListLine line, InvitationOffer defaults, PeopleList list, SpaceView space) {
         Weight own = line.weight(list.decimals(space.weightDecimals()));
         Weight defaultWeight =
                 defaults.weight() == null ? null : scaled(defaults.weight(), list, space);
         MemberDetails details = ListedDetails.of(list, line);
-        Offer offer =
-                new Offer(
+        InvitationOffer offer =
+                new InvitationOffer(
                         Objects.requireNonNullElse(line.role(), defaults.role()),
                         own == null ? defaultWeight : own,
                         Objects.requireNonNullElse(line.message(), defaults.message()),
@@ -76,7 +77,7 @@ record InviteeLine(
                 null);
     }
 
-    InviteeLine with(Offer other) {
+    InviteeLine with(InvitationOffer other) {
         return new InviteeLine(place, person, text, other, details);
     }
 

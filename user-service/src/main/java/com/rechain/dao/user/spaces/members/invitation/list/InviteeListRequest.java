@@ -7,7 +7,7 @@ import com.rechain.dao.user.shared.text.PlainText;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.list.ListCell;
 import com.rechain.dao.user.spaces.imports.list.ListQuery;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
@@ -46,8 +46,8 @@ public record InviteeListRequest(
         return ListQuery.decode(file);
     }
 
-    Offer offer() {
-        return new Offer(
+    InvitationOffer offer() {
+        return new InvitationOffer(
                 Objects.requireNonNullElse(role, SpaceRole.MEMBER),
                 Weight.ofValidated(weight),
                 Objects.requireNonNullElse(message, ""),

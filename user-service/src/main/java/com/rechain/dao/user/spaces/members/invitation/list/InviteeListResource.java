@@ -14,7 +14,7 @@ import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.list.upload.ListPurpose;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.validation.Valid;
@@ -60,7 +60,8 @@ import org.jspecify.annotations.Nullable;
 public class InviteeListResource {
     private static final String EXAMPLE =
             "email,role,weight\nada@example.org,AUTHOR,1\ncharles@example.org,,\n";
-    private static final Offer DEFAULT_OFFER = new Offer(SpaceRole.MEMBER, null, "");
+    private static final InvitationOffer DEFAULT_OFFER =
+            new InvitationOffer(SpaceRole.MEMBER, null, "");
 
     private final InviteeListService invitations;
     private final ListAccess access;
@@ -203,7 +204,11 @@ public class InviteeListResource {
     }
 
     private Response send(
-            String idOrSlug, @Nullable String key, ListOptions options, byte[] file, Offer defaults)
+            String idOrSlug,
+            @Nullable String key,
+            ListOptions options,
+            byte[] file,
+            InvitationOffer defaults)
             throws IOException {
         SpaceKey space = SpaceKey.parse(idOrSlug);
         Editor editor = access.require(space, caller.require().userId());
@@ -230,7 +235,7 @@ public class InviteeListResource {
     }
 
     private ListPreview buildPreview(
-            String idOrSlug, ListOptions options, byte[] file, Offer defaults, int rows)
+            String idOrSlug, ListOptions options, byte[] file, InvitationOffer defaults, int rows)
             throws IOException {
         Editor editor = access.require(SpaceKey.parse(idOrSlug), caller.require().userId());
         PeopleList list = read(file, options, editor);

@@ -3,7 +3,7 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceView;
 import com.rechain.dao.user.spaces.core.weight.Weight;
@@ -13,9 +13,9 @@ import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
-import com.rechain.dao.user.spaces.members.invitation.list.ListPlanner.Named;
+import com.rechain.dao.user.spaces.members.invitation.list.ListPlanner.ResolvedLine;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
 import com.rechain.dao.user.spaces.members.invitation.sending.InviteeStatus;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -39,7 +39,7 @@ class InviteeListService {
     private final ListAdditions additions;
     private final ListUpdates updates;
     private final ListTotals totals;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
     private final SpaceLimits limits;
     private final Primary primary;
     private final Clock clock;
@@ -51,7 +51,7 @@ class InviteeListService {
             ListAdditions additions,
             ListUpdates updates,
             ListTotals totals,
-            RegisterDetails details,
+            MemberDetailsRepository details,
             SpaceLimits limits,
             Primary primary,
             Clock clock) {
@@ -68,7 +68,7 @@ class InviteeListService {
     }
 
     /** The lines of a list, with empty cells filled from the default offer. */
-    static List<InviteeLine> lines(PeopleList list, Offer defaults, SpaceView space) {
+    static List<InviteeLine> lines(PeopleList list, InvitationOffer defaults, SpaceView space) {
         return list.lines().stream()
                 .map(line -> InviteeLine.of(line, defaults, list, space))
                 .toList();
@@ -76,7 +76,7 @@ class InviteeListService {
 
     /** Shows what {@link #invite} would do. Writes nothing. */
     @Transactional
-    ListPreview preview(Editor editor, PeopleList list, Offer defaults, int limit) {
+    ListPreview preview(Editor editor, PeopleList list, InvitationOffer defaults, int limit) {
         ListPlanner.Plan plan = planner.plan(editor, list, defaults);
         List<RowView> rows = plan.rows();
         return ListPreview.of(
@@ -89,7 +89,7 @@ class InviteeListService {
                         .filter(Objects::nonNull)
                         .map(BigInteger::new)
                         .map(Weight::new),
-                totals.of(editor.space(), list, rows, plan.usualWeight()),
+                totals.beforeAndAfter(editor.space(), list, rows, plan.defaultWeight()),
                 null);
     }
 
@@ -99,7 +99,8 @@ class InviteeListService {
      * @throws ProblemException if the list has errors or open questions. Nothing changes
      */
     @Transactional
-    InviteeListView invite(SpaceKey key, Editor uploader, PeopleList list, Offer defaults) {
+    InviteeListView invite(
+            SpaceKey key, Editor uploader, PeopleList list, InvitationOffer defaults) {
         additions.lock(uploader.space().id(), list);
         Editor editor = access.reauthorize(key, uploader);
         UUID spaceId = editor.space().id();
@@ -112,7 +113,7 @@ class InviteeListService {
                 invitations.send(
                         spaceId,
                         Stream.concat(plan.invited().stream(), plan.replaced().stream())
-                                .map(Named::entry)
+                                .map(ResolvedLine::entry)
                                 .toList(),
                         editor.accountId());
         storeDetails(
@@ -131,14 +132,16 @@ class InviteeListService {
                 list.doubts());
     }
 
-    private void storeDetails(Editor editor, List<Named> invited) {
+    private void storeDetails(Editor editor, List<ResolvedLine> invited) {
         if (invited.isEmpty()) {
             return;
         }
-        List<Invitee> invitees = invited.stream().map(Named::invitee).toList();
-        Standings standings = primary.call(c -> Standings.of(c, editor, invitees, clock.instant()));
+        List<Invitee> invitees = invited.stream().map(ResolvedLine::invitee).toList();
+        KnownMembersAndInvitees standings =
+                primary.call(
+                        c -> KnownMembersAndInvitees.load(c, editor, invitees, clock.instant()));
         Map<UUID, MemberDetails> byInvitation = new HashMap<>();
-        for (Named one : invited) {
+        for (ResolvedLine one : invited) {
             MemberDetails listed = Objects.requireNonNull(one.read().details());
             standings
                     .invitation(one.invitee())

@@ -6,15 +6,15 @@ import com.rechain.dao.user.spaces.core.kind.SpacePolicy.Feature;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
+import com.rechain.dao.user.spaces.imports.addressless.AddresslessListComparison;
 import com.rechain.dao.user.spaces.imports.addressless.AddresslessMembers;
-import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
-import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
-import com.rechain.dao.user.spaces.imports.addressless.NewMember;
+import com.rechain.dao.user.spaces.imports.addressless.ListedAddresslessPeople;
+import com.rechain.dao.user.spaces.imports.addressless.NewAddresslessMember;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.HashMap;
@@ -28,13 +28,13 @@ import java.util.function.Predicate;
 /** Adds the people in an uploaded list who have no email address of their own as members. */
 @ApplicationScoped
 class ListAdditions {
-    private final ListComparison comparison;
+    private final AddresslessListComparison comparison;
     private final AddresslessMembers members;
     private final WeightLedger ledger;
     private final SpaceKinds kinds;
 
     ListAdditions(
-            ListComparison comparison,
+            AddresslessListComparison comparison,
             AddresslessMembers members,
             WeightLedger ledger,
             SpaceKinds kinds) {
@@ -51,7 +51,7 @@ class ListAdditions {
      */
     record Plan(
             List<RowView> additions,
-            List<ListedPeople.Member> members,
+            List<ListedAddresslessPeople.Member> members,
             Predicate<ListLine> mayBeMember) {}
 
     /**
@@ -68,13 +68,13 @@ class ListAdditions {
     }
 
     /** Removes the people without their own email address from {@code list}. Stores nothing. */
-    Plan plan(Editor editor, PeopleList list, Offer defaults) {
-        ListedPeople found = comparison.takeOut(editor, list).orElse(null);
+    Plan plan(Editor editor, PeopleList list, InvitationOffer defaults) {
+        ListedAddresslessPeople found = comparison.extractAddressless(editor, list).orElse(null);
         if (found == null) {
             return new Plan(List.of(), List.of(), _ -> false);
         }
         List<RowView> additions =
-                found.newcomers().stream()
+                found.newMemberLines().stream()
                         .map(line ->
                                 view(line, InviteeLine.of(line, defaults, list, editor.space())))
                         .toList();
@@ -93,8 +93,8 @@ class ListAdditions {
         UUID spaceId = editor.space().id();
         Instant now = ledger.lockExisting(spaceId);
         for (RowView row : plan.additions()) {
-            NewMember member =
-                    new NewMember(
+            NewAddresslessMember member =
+                    new NewAddresslessMember(
                             Objects.requireNonNull(row.name()),
                             Optional.ofNullable(row.weight()).flatMap(Weight::parse).orElse(null),
                             row.person().isEmpty() ? null : row.person(),
@@ -113,8 +113,8 @@ class ListAdditions {
     }
 
     private static RowView view(ListLine line, InviteeLine read) {
-        Offer offer =
-                new Offer(
+        InvitationOffer offer =
+                new InvitationOffer(
                         SpaceRole.MEMBER,
                         read.offer().weight(),
                         "",

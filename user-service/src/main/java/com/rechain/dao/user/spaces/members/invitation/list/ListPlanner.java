@@ -5,7 +5,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.kind.SpaceKinds;
 import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.core.weight.WeightLedger;
-import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
+import com.rechain.dao.user.spaces.imports.addressless.ListedAddresslessPeople;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
@@ -13,8 +13,8 @@ import com.rechain.dao.user.spaces.imports.list.cell.Cells;
 import com.rechain.dao.user.spaces.imports.list.cell.PersonReference;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.admin.InviteeLookup;
 import com.rechain.dao.user.spaces.members.invitation.admin.InviteeLookup.InviteeAccount;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
@@ -59,7 +59,7 @@ class ListPlanner {
      * One row: {@code line} as parsed, {@code read} with the defaults filled in, and its invitee.
      * {@code name} is from the account, or else from the list.
      */
-    record Named(ListLine line, InviteeLine read, Invitee invitee, @Nullable String name) {
+    record ResolvedLine(ListLine line, InviteeLine read, Invitee invitee, @Nullable String name) {
         RowView view() {
             return read.view(line.row().number(), name, null);
         }
@@ -75,17 +75,17 @@ class ListPlanner {
      * @param invited the people without a pending invitation
      * @param replaced the people whose invitation gets another weight or role; also in {@code
      *     updates}
-     * @param usualWeight the space's default weight
+     * @param defaultWeight the space's default weight
      */
     record Plan(
-            List<Named> invited,
-            List<Named> replaced,
+            List<ResolvedLine> invited,
+            List<ResolvedLine> replaced,
             ListAdditions.Plan addressless,
             List<ListUpdates.Update> updates,
-            Weight usualWeight) {
+            Weight defaultWeight) {
         List<RowView> rows() {
             return Stream.of(
-                            invited.stream().map(Named::view),
+                            invited.stream().map(ResolvedLine::view),
                             addressless.additions().stream(),
                             updates.stream().map(ListUpdates.Update::view))
                     .flatMap(rows -> rows)
@@ -94,21 +94,23 @@ class ListPlanner {
         }
     }
 
-    Plan plan(Editor editor, PeopleList list, Offer defaults) {
+    Plan plan(Editor editor, PeopleList list, InvitationOffer defaults) {
         ListAdditions.Plan addressless = additions.plan(editor, list, defaults);
-        List<Named> read = named(editor, list, defaults);
-        List<Invitee> people = read.stream().map(Named::invitee).toList();
-        Standings standings = primary.call(c -> Standings.of(c, editor, people, clock.instant()));
-        List<Named> named =
+        List<ResolvedLine> read = named(editor, list, defaults);
+        List<Invitee> people = read.stream().map(ResolvedLine::invitee).toList();
+        KnownMembersAndInvitees standings =
+                primary.call(c -> KnownMembersAndInvitees.load(c, editor, people, clock.instant()));
+        List<ResolvedLine> named =
                 read.stream().map(one -> withPendingValues(one, standings, editor, list)).toList();
         List<InviteeStatus> statuses =
-                invitations.preview(editor.space().id(), named.stream().map(Named::entry).toList());
-        List<Named> invited = new ArrayList<>();
-        List<Named> replaced = new ArrayList<>();
+                invitations.preview(
+                        editor.space().id(), named.stream().map(ResolvedLine::entry).toList());
+        List<ResolvedLine> invited = new ArrayList<>();
+        List<ResolvedLine> replaced = new ArrayList<>();
         List<ListUpdates.Invited> invitees = new ArrayList<>();
-        List<ListedPeople.Member> members = new ArrayList<>(addressless.members());
+        List<ListedAddresslessPeople.Member> members = new ArrayList<>(addressless.members());
         for (int i = 0; i < named.size(); i++) {
-            Named one = named.get(i);
+            ResolvedLine one = named.get(i);
             InviteeStatus status = statuses.get(i);
             UUID member = standings.member(one.invitee()).orElse(null);
             Invitation pending = standings.invitation(one.invitee()).orElse(null);
@@ -116,7 +118,7 @@ class ListPlanner {
                     && list.options().update()
                     && status != InviteeStatus.BANNED
                     && status != InviteeStatus.REPEATED) {
-                members.add(new ListedPeople.Member(one.line(), member, null));
+                members.add(new ListedAddresslessPeople.Member(one.line(), member, null));
             } else if (status == InviteeStatus.OTHER_OFFER
                     && !editor.role().mayChange(null, one.read().offer().role())) {
                 list.refuse(
@@ -136,7 +138,7 @@ class ListPlanner {
                 leaveOut(list, one, status);
             }
         }
-        Weight usualWeight = primary.call(c -> WeightLedger.ofNewMember(c, editor.space().id()));
+        Weight usualWeight = primary.call(c -> WeightLedger.defaultWeight(c, editor.space().id()));
         return new Plan(
                 invited,
                 replaced,
@@ -149,15 +151,16 @@ class ListPlanner {
     }
 
     /** Fills the values that a row leaves empty from the person's pending invitation. */
-    private static Named withPendingValues(
-            Named one, Standings standings, Editor editor, PeopleList list) {
-        Offer pending = standings.invitation(one.invitee()).map(Invitation::offer).orElse(null);
+    private static ResolvedLine withPendingValues(
+            ResolvedLine one, KnownMembersAndInvitees standings, Editor editor, PeopleList list) {
+        InvitationOffer pending =
+                standings.invitation(one.invitee()).map(Invitation::offer).orElse(null);
         if (pending == null || (!list.options().update() && !list.options().guess())) {
             return one;
         }
-        Offer offer = one.read().offer();
-        Offer kept =
-                new Offer(
+        InvitationOffer offer = one.read().offer();
+        InvitationOffer kept =
+                new InvitationOffer(
                         one.line().role() == null && offer.role() == SpaceRole.MEMBER
                                 ? pending.role()
                                 : offer.role(),
@@ -169,10 +172,10 @@ class ListPlanner {
                         one.line().locale() == null && pending.locale() != null
                                 ? pending.locale()
                                 : offer.locale());
-        return new Named(one.line(), one.read().with(kept), one.invitee(), one.name());
+        return new ResolvedLine(one.line(), one.read().with(kept), one.invitee(), one.name());
     }
 
-    private static void leaveOut(PeopleList list, Named one, InviteeStatus status) {
+    private static void leaveOut(PeopleList list, ResolvedLine one, InviteeStatus status) {
         ListLine line = one.line();
         switch (status) {
             case NEW, OTHER_OFFER ->
@@ -196,7 +199,7 @@ class ListPlanner {
         }
     }
 
-    private List<Named> named(Editor editor, PeopleList list, Offer defaults) {
+    private List<ResolvedLine> named(Editor editor, PeopleList list, InvitationOffer defaults) {
         List<ListLine> read = list.lines();
         List<InviteeLine> lines = InviteeListService.lines(list, defaults, editor.space());
         List<PersonReference> accounts =
@@ -207,7 +210,7 @@ class ListPlanner {
         Map<PersonReference, InviteeAccount> knownAccounts =
                 primary.call(c -> InviteeLookup.find(c, editor.space().id(), accounts));
         Map<String, String> firstPlaceByPerson = new HashMap<>();
-        List<Named> named = new ArrayList<>();
+        List<ResolvedLine> named = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
             InviteeLine line = lines.get(i);
             kinds.policy(editor.space().kind()).requireAssignable(line.offer().weight());
@@ -229,7 +232,7 @@ class ListPlanner {
                 list.refuse(read.get(i), "role", "must not have a role that you may not give");
             } else {
                 named.add(
-                        new Named(
+                        new ResolvedLine(
                                 read.get(i),
                                 line,
                                 invitee,

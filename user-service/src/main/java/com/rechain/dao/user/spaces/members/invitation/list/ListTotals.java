@@ -7,7 +7,7 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.imports.list.ListPreview;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
-import com.rechain.dao.user.spaces.imports.weightimport.Total;
+import com.rechain.dao.user.spaces.imports.weightimport.HeadcountAndWeight;
 import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.math.BigInteger;
@@ -36,11 +36,12 @@ class ListTotals {
     }
 
     /** The space's default weight applies to rows and invitations without one. */
-    ListPreview.WeightChange of(
+    ListPreview.WeightChange beforeAndAfter(
             SpaceView space, PeopleList list, List<RowView> rows, Weight defaultWeight) {
-        Total members = weights.total(space.id());
+        HeadcountAndWeight members = weights.total(space.id());
         Sql select = Sql.of(INVITED).with(defaultWeight.value(), space.id(), clock.instant());
-        Total invited = primary.call(c -> select.first(c, Total::read)).orElseThrow();
+        HeadcountAndWeight invited =
+                primary.call(c -> select.first(c, HeadcountAndWeight::read)).orElseThrow();
         BigInteger before = InviteeLine.scaled(members.weight().add(invited.weight()), list, space);
         BigInteger after = before;
         for (RowView row : rows) {

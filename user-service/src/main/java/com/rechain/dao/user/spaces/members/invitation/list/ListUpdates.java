@@ -3,21 +3,21 @@ package com.rechain.dao.user.spaces.members.invitation.list;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.spaces.core.register.MemberDetails;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceKey;
 import com.rechain.dao.user.spaces.core.weight.Weight;
-import com.rechain.dao.user.spaces.imports.addressless.ListComparison;
-import com.rechain.dao.user.spaces.imports.addressless.ListedPeople;
+import com.rechain.dao.user.spaces.imports.addressless.AddresslessListComparison;
+import com.rechain.dao.user.spaces.imports.addressless.ListedAddresslessPeople;
 import com.rechain.dao.user.spaces.imports.list.ListLine;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.Change;
 import com.rechain.dao.user.spaces.imports.list.ListPreview.RowView;
 import com.rechain.dao.user.spaces.imports.list.PeopleList;
 import com.rechain.dao.user.spaces.imports.list.upload.ListAccess.Editor;
 import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService;
-import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService.Weighed;
+import com.rechain.dao.user.spaces.imports.weightimport.WeightImportService.CurrentMemberWeight;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,14 +36,14 @@ class ListUpdates {
             "UPDATE invitation SET invitee_name = ? WHERE id = ? AND state = 'PENDING'";
 
     private final WeightImportService weights;
-    private final RegisterDetails details;
-    private final ListComparison addressless;
+    private final MemberDetailsRepository details;
+    private final AddresslessListComparison addressless;
     private final Primary primary;
 
     ListUpdates(
             WeightImportService weights,
-            RegisterDetails details,
-            ListComparison addressless,
+            MemberDetailsRepository details,
+            AddresslessListComparison addressless,
             Primary primary) {
         this.weights = weights;
         this.details = details;
@@ -52,7 +52,7 @@ class ListUpdates {
     }
 
     /** A line, the pending invitation of its person, and what the line offers. */
-    record Invited(ListLine line, Invitation pending, Offer offer) {}
+    record Invited(ListLine line, Invitation pending, InvitationOffer offer) {}
 
     /**
      * The changes for one person.
@@ -69,21 +69,22 @@ class ListUpdates {
     }
 
     /** Returns the updates of members, and marks unchanged members as skipped in the list. */
-    List<Update> ofMembers(Editor editor, PeopleList list, List<ListedPeople.Member> members) {
+    List<Update> ofMembers(
+            Editor editor, PeopleList list, List<ListedAddresslessPeople.Member> members) {
         List<UUID> ids =
                 members.stream()
                         .filter(_ -> list.options().update())
-                        .map(ListedPeople.Member::id)
+                        .map(ListedAddresslessPeople.Member::id)
                         .toList();
         int decimals = list.decimals(editor.space().weightDecimals());
-        Map<UUID, Weighed> found =
+        Map<UUID, CurrentMemberWeight> found =
                 new HashMap<>(
                         weights.find(editor, ids, decimals - editor.space().weightDecimals()));
-        Map<UUID, MemberDetails> stored = details.of(editor.space().id(), ids);
+        Map<UUID, MemberDetails> stored = details.findAll(editor.space().id(), ids);
         List<Update> updates = new ArrayList<>();
-        for (ListedPeople.Member one : members) {
+        for (ListedAddresslessPeople.Member one : members) {
             ListLine line = one.line();
-            Weighed member = found.remove(one.id());
+            CurrentMemberWeight member = found.remove(one.id());
             List<Change> changes = new ArrayList<>();
             if (member == null) {
                 list.skip(line, "joined", "is a member already", null);
@@ -128,14 +129,14 @@ class ListUpdates {
     List<Update> ofInvitees(
             Editor editor, PeopleList list, List<Invited> invitees, Weight defaultWeight) {
         Map<UUID, MemberDetails> stored =
-                details.of(
+                details.findAll(
                         editor.space().id(),
                         invitees.stream().map(one -> one.pending().id()).toList());
         List<Update> updates = new ArrayList<>();
         for (Invited one : invitees) {
             ListLine line = one.line();
-            Offer before = one.pending().offer();
-            Offer after = one.offer();
+            InvitationOffer before = one.pending().offer();
+            InvitationOffer after = one.offer();
             Weight weightBefore =
                     InviteeLine.scaled(
                             Objects.requireNonNullElse(before.weight(), defaultWeight),

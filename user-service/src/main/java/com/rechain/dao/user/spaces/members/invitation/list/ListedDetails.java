@@ -41,7 +41,7 @@ final class ListedDetails {
         String header =
                 list.columns().stream()
                         .filter(column -> column.meaning() == Meaning.TOWN)
-                        .map(column -> Cells.plain(column.header()))
+                        .map(column -> Cells.normalize(column.header()))
                         .findFirst()
                         .orElse("");
         boolean isEnglish = header.matches(".*(city|town).*");
@@ -58,6 +58,6 @@ final class ListedDetails {
 
     private static String cell(PeopleList list, ListLine line, Meaning meaning) {
         String cell = list.cell(line, meaning);
-        return Cells.plain(cell).isEmpty() ? "" : cell;
+        return Cells.normalize(cell).isEmpty() ? "" : cell;
     }
 }

@@ -5,17 +5,17 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
-import com.rechain.dao.user.spaces.core.register.KeptMembership;
-import com.rechain.dao.user.spaces.core.register.KeptMemberships;
+import com.rechain.dao.user.spaces.core.register.ReservedMembership;
+import com.rechain.dao.user.spaces.core.register.ReservedMemberships;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationMails;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationAssessment;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationValidityQueries;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
-import com.rechain.dao.user.spaces.members.invitation.validity.SpaceFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -47,7 +47,7 @@ public class BulkInvitations {
     private final SpaceLimits limits;
     private final Primary primary;
     private final Clock clock;
-    private final KeptMemberships kept;
+    private final ReservedMemberships reservations;
 
     BulkInvitations(
             Invitations invitations,
@@ -56,8 +56,8 @@ public class BulkInvitations {
             SpaceLimits limits,
             Primary primary,
             Clock clock,
-            KeptMemberships kept) {
-        this.kept = kept;
+            ReservedMemberships reservations) {
+        this.reservations = reservations;
         this.invitations = invitations;
         this.review = review;
         this.mails = mails;
@@ -67,14 +67,16 @@ public class BulkInvitations {
     }
 
     /** An account or an email address, and the offer to it. */
-    public record Entry(Invitee invitee, Offer offer) {}
+    public record Entry(Invitee invitee, InvitationOffer offer) {}
 
     /** The status of each entry, in the same order. Writes nothing. */
     public List<InviteeStatus> preview(UUID spaceId, List<Entry> entries) {
         InvitationAssessment assessment =
                 primary.call(c ->
                         InvitationAssessment.of(
-                                new SpaceFacts(c, spaceId), invitees(entries), clock.instant()));
+                                new InvitationValidityQueries(c, spaceId),
+                                invitees(entries),
+                                clock.instant()));
         return statuses(spaceId, entries, assessment);
     }
 
@@ -97,7 +99,7 @@ public class BulkInvitations {
         if (due.isEmpty()) {
             return statuses;
         }
-        if (!mails.allows(spaceId, due.size())) {
+        if (!mails.isWithinDailyLimit(spaceId, due.size())) {
             throw new ProblemException(tooManyMails());
         }
         Duration validFor =
@@ -119,7 +121,8 @@ public class BulkInvitations {
                         .filter(Objects::nonNull)
                         .collect(Collectors.toSet());
         Map<String, InvitedPerson> answerers =
-                primary.call(c -> new SpaceFacts(c, spaceId).answerers(mailboxes));
+                primary.call(
+                        c -> new InvitationValidityQueries(c, spaceId).lastRespondents(mailboxes));
         Set<String> reservedMailboxes = findReservedMailboxes(spaceId, entries, assessment);
         Instant now = clock.instant();
         Set<InvitedPerson> seen = new HashSet<>();
@@ -150,8 +153,8 @@ public class BulkInvitations {
                         .flatMap(entry ->
                                 Stream.ofNullable(assessment.person(entry.invitee()).mailbox()))
                         .toList();
-        return kept.forMailboxes(spaceId, confirmed).stream()
-                .map(KeptMembership::mailbox)
+        return reservations.forMailboxes(spaceId, confirmed).stream()
+                .map(ReservedMembership::mailbox)
                 .collect(Collectors.toCollection(HashSet::new));
     }
 

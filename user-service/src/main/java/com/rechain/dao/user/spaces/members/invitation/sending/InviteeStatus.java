@@ -2,7 +2,7 @@ package com.rechain.dao.user.spaces.members.invitation.sending;
 
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public enum InviteeStatus {
             InvitedPerson person,
             @Nullable InvitedPerson answerer,
             @Nullable Invitation pending,
-            Offer offer) {
+            InvitationOffer offer) {
         InviteeStatus own = history(person);
         InviteeStatus other = answerer == null ? NEW : history(answerer);
         if (own == MEMBER || own == BANNED) {

@@ -3,10 +3,10 @@ package com.rechain.dao.user.spaces.members.invitation.sending;
 import com.rechain.dao.user.spaces.core.limit.SpaceLimits;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationView;
 import com.rechain.dao.user.spaces.members.invitation.Invitations;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitationReview;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -45,7 +45,8 @@ public class SingleInvitations {
      * @throws ProblemException if the space is closed or has invited too many people today
      */
     @Transactional(TxType.MANDATORY)
-    public Sent send(UUID spaceId, Invitee invitee, Offer offer, Duration validFor, UUID inviter) {
+    public Sent send(
+            UUID spaceId, Invitee invitee, InvitationOffer offer, Duration validFor, UUID inviter) {
         Invitation earlier =
                 invitee.kind() == InvitationKind.LINK
                         ? null

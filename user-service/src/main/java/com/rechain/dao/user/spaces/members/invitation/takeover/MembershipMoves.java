@@ -10,9 +10,9 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.identity.account.AccountService;
 import com.rechain.dao.user.identity.account.extension.AccountClosingStep;
-import com.rechain.dao.user.spaces.core.register.KeptMembership;
-import com.rechain.dao.user.spaces.core.register.RegisterDetails;
-import com.rechain.dao.user.spaces.core.register.SuccessionStep;
+import com.rechain.dao.user.spaces.core.register.MemberDetailsRepository;
+import com.rechain.dao.user.spaces.core.register.MembershipMoveStep;
+import com.rechain.dao.user.spaces.core.register.ReservedMembership;
 import com.rechain.dao.user.spaces.core.roster.Membership;
 import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.core.roster.Roster;
@@ -37,23 +37,23 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
     private static final String SET_SUCCESSOR = "UPDATE account SET successor_id = ? WHERE id = ?";
     private static final String MOVE_INVITATIONS =
             "UPDATE invitation SET answered_by = ? WHERE answered_by = ? AND state = 'ACCEPTED'";
-    private static final String EARLIER =
+    private static final String PREDECESSOR_ACCOUNTS =
             "SELECT id, home_space_id, display_name FROM account WHERE successor_id = ? AND id > ? ORDER BY id LIMIT 500";
     private static final String CLEAR_SUCCESSOR =
             "UPDATE account SET successor_id = NULL WHERE successor_id = ?";
 
-    private final List<SuccessionStep> steps;
+    private final List<MembershipMoveStep> steps;
     private final AddresslessMembers members;
-    private final RegisterDetails details;
+    private final MemberDetailsRepository details;
     private final AccountService accounts;
     private final Roster roster;
     private final RosterChanges changes;
     private final Primary primary;
 
     MembershipMoves(
-            @All List<SuccessionStep> steps,
+            @All List<MembershipMoveStep> steps,
             AddresslessMembers members,
-            RegisterDetails details,
+            MemberDetailsRepository details,
             AccountService accounts,
             Roster roster,
             RosterChanges changes,
@@ -71,12 +71,13 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
     record EarlierMember(UUID id, UUID spaceId, String name) {}
 
     /** Needs the roster lock. The number of members does not grow, so no limit applies. */
-    void move(KeptMembership kept, UUID accountId, SpaceRole role, RosterChanges.Reason reason) {
+    void move(
+            ReservedMembership kept, UUID accountId, SpaceRole role, RosterChanges.Reason reason) {
         UUID spaceId = kept.spaceId();
         UUID from = kept.memberId();
         Instant now = reason.effectiveAt();
         Weight weight = changes.weight(spaceId, from, now);
-        steps.forEach(step -> step.pass(spaceId, from, accountId, now));
+        steps.forEach(step -> step.moveReferences(spaceId, from, accountId, now));
         details.moveTo(List.of(from), accountId);
         primary.call(Sql.of(MOVE_INVITATIONS).with(accountId, from)::update);
         members.readdress(spaceId, from, null, now);
@@ -99,7 +100,7 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
         document.list(
                 "earlierMemberIds",
                 PageQuery.byId(
-                        EARLIER,
+                        PREDECESSOR_ACCOUNTS,
                         personId,
                         EarlierMember::id,
                         row ->
@@ -109,7 +110,8 @@ class MembershipMoves implements AccountClosingStep, PersonalData {
 
     @Override
     public void close(UUID accountId) {
-        primary.call(Sql.of(EARLIER).with(accountId, Ids.BEFORE_ALL)::ids).forEach(accounts::close);
+        primary.call(Sql.of(PREDECESSOR_ACCOUNTS).with(accountId, Ids.BEFORE_ALL)::ids)
+                .forEach(accounts::close);
         primary.call(Sql.of(CLEAR_SUCCESSOR).with(accountId)::update);
     }
 }

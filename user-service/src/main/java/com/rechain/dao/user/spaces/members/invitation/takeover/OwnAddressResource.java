@@ -29,10 +29,10 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 public class OwnAddressResource {
-    private final OwnAddresses addresses;
+    private final TakeoverInvitations addresses;
     private final CurrentCaller caller;
 
-    OwnAddressResource(OwnAddresses addresses, CurrentCaller caller) {
+    OwnAddressResource(TakeoverInvitations addresses, CurrentCaller caller) {
         this.addresses = addresses;
         this.caller = caller;
     }

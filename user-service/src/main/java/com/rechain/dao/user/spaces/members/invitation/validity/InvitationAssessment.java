@@ -27,7 +27,7 @@ public final class InvitationAssessment {
 
     /** Assesses accounts and email addresses. Do not pass open links, which name no person. */
     public static InvitationAssessment of(
-            SpaceFacts facts, Collection<? extends Invitee> invitees, Instant now)
+            InvitationValidityQueries facts, Collection<? extends Invitee> invitees, Instant now)
             throws SQLException {
         InvitationAssessment assessment = new InvitationAssessment(facts.people(invitees));
         Map<InvitedPerson, List<Invitation>> unanswered =

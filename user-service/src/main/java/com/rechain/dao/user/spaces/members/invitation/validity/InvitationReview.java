@@ -37,7 +37,9 @@ public class InvitationReview {
         InvitationAssessment assessment =
                 primary.call(c ->
                         InvitationAssessment.of(
-                                new SpaceFacts(c, spaceId), invitees, clock.instant()));
+                                new InvitationValidityQueries(c, spaceId),
+                                invitees,
+                                clock.instant()));
         assessment.endings().forEach((ending, ids) -> invitations.end(ids, ending));
         return assessment;
     }
@@ -53,7 +55,7 @@ public class InvitationReview {
      * unanswered ones. Load them under the roster lock.
      */
     @Transactional(TxType.MANDATORY)
-    public List<Invitation> keepValid(UUID spaceId, List<Invitation> candidates) {
+    public List<Invitation> endInvalidAndKeepValid(UUID spaceId, List<Invitation> candidates) {
         List<Invitation> backed =
                 endIfSenderLostRole(
                         spaceId,
@@ -92,11 +94,11 @@ public class InvitationReview {
         return ending.map(InvitationEnding::reason);
     }
 
-    public boolean isBacked(Invitation invitation) {
-        return InvitationRules.isBacked(
+    public boolean senderMayStillGrant(Invitation invitation) {
+        return InvitationRules.senderMayStillGrant(
                 invitation,
                 primary.call(c ->
-                                new SpaceFacts(c, invitation.spaceId())
+                                new InvitationValidityQueries(c, invitation.spaceId())
                                         .senders(List.of(invitation)))
                         .apply(invitation.invitedBy()));
     }
@@ -107,9 +109,9 @@ public class InvitationReview {
             return candidates;
         }
         Function<UUID, InvitationSender> senders =
-                primary.call(c -> new SpaceFacts(c, spaceId).senders(candidates));
+                primary.call(c -> new InvitationValidityQueries(c, spaceId).senders(candidates));
         Predicate<Invitation> isBacked =
-                one -> InvitationRules.isBacked(one, senders.apply(one.invitedBy()));
+                one -> InvitationRules.senderMayStillGrant(one, senders.apply(one.invitedBy()));
         invitations.end(
                 candidates.stream().filter(isBacked.negate()).map(Invitation::id).toList(),
                 InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));

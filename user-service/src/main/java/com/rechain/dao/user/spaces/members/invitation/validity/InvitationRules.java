@@ -24,7 +24,7 @@ final class InvitationRules {
     private InvitationRules() {}
 
     /** Whether the sender may still grant the role, and has not left and rejoined since. */
-    static boolean isBacked(Invitation invitation, InvitationSender sender) {
+    static boolean senderMayStillGrant(Invitation invitation, InvitationSender sender) {
         return switch (sender) {
             case InvitationSender.Proposal() -> true;
             case InvitationSender.Gone() -> false;
@@ -44,7 +44,7 @@ final class InvitationRules {
         Invitation valid = null;
         for (Invitation one : invitations) {
             Optional<InvitationEnding> ending =
-                    isBacked(one, senders.apply(one.invitedBy()))
+                    senderMayStillGrant(one, senders.apply(one.invitedBy()))
                             ? ending(one, person, now)
                             : Optional.of(
                                     InvitationEnding.revoked(InvitationEndReason.SENDER_LOST_ROLE));

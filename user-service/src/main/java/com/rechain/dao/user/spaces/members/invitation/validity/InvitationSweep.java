@@ -61,7 +61,7 @@ class InvitationSweep {
                                     Sql.of(NEXT)
                                             .with(spaceId, after, BATCH_SIZE)
                                             .list(c, InvitationRows::invitation));
-                    review.keepValid(spaceId, batch);
+                    review.endInvalidAndKeepValid(spaceId, batch);
                     return batch;
                 });
     }

@@ -133,6 +133,6 @@ public class MemberExportResource {
                         .isPresent();
         return answer.apply(
                 new DownloadName("members", space.slug(), space.name()),
-                members.of(space.id(), withAddresses));
+                members.content(space.id(), withAddresses));
     }
 }

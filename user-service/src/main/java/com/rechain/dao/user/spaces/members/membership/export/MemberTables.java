@@ -74,7 +74,7 @@ class MemberTables {
      * @param withAddresses whether to include confirmed email addresses, and member numbers and
      *     postal addresses if the space has any
      */
-    TableContent of(UUID spaceId, boolean withAddresses) {
+    TableContent content(UUID spaceId, boolean withAddresses) {
         return table -> write(spaceId, withAddresses, table);
     }
 

@@ -102,7 +102,7 @@ public class RemovalResource {
             @QueryParam("limit") @Nullable Integer limit,
             @QueryParam("cursor") @Nullable String cursor) {
         int size = PageLimit.of(limit);
-        return lists.answer(idOrSlug, space -> bans.list(space, size, cursor));
+        return lists.respondIfAdmin(idOrSlug, space -> bans.list(space, size, cursor));
     }
 
     @POST

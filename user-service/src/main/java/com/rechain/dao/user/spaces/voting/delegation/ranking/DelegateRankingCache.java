@@ -66,8 +66,8 @@ public class DelegateRankingCache {
                                 .sharing(
                                         "the delegates with the most weight",
                                         Codec.json(json, DelegateRanking.class))
-                                .living(TTL)
-                                .upTo(MAX_BYTES)
+                                .expiringAfter(TTL)
+                                .limitedToBytes(MAX_BYTES)
                                 .taggedBy(DelegateRankingCache::tags)
                                 .loadedBy(new SerializedLoader<>(this::load))
                                 .oldWithoutPrimary()

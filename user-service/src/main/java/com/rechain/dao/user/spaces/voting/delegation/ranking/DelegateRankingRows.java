@@ -21,7 +21,7 @@ final class DelegateRankingRows {
     // Only the narrowest scope of each delegator counts, as in Occasion#inForce. Weight is divided
     // as in Apportionment. Read the subqueries from the inside out: "lost" is a part's remainder
     // after rounding down, and "turn" is the order in which parts get the leftover units.
-    private static final String RECEIVE_MOST =
+    private static final String TOP_DELEGATES =
             """
             SELECT delegate_id, COUNT(*) AS delegators, SUM(amount) AS received, MIN(MIN(expires_at)) OVER () AS first_expiry
             FROM (
@@ -64,7 +64,7 @@ final class DelegateRankingRows {
         List<Scope> scopes = occasion.scopes();
         String placeholders = DelegationRows.placeholders(scopes);
         String live = DelegationRows.LIVE.formatted("scope IN (%s)".formatted(placeholders));
-        Sql sql = Sql.of(RECEIVE_MOST.formatted(placeholders, live));
+        Sql sql = Sql.of(TOP_DELEGATES.formatted(placeholders, live));
         scopes.forEach(scope -> sql.with(scope.text()));
         sql.with(FOREVER, spaceId, FOREVER);
         scopes.forEach(scope -> sql.with(scope.text()));

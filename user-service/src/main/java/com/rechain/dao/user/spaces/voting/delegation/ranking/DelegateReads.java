@@ -36,7 +36,7 @@ class DelegateReads implements Delegates {
     }
 
     @Override
-    public DelegateView one(SpaceView space, UUID accountId) {
+    public DelegateView find(SpaceView space, UUID accountId) {
         List<LiveDelegation> all =
                 reads.read(c ->
                         DelegationRows.byDelegatorsOf(

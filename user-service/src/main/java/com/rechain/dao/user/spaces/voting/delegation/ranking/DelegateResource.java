@@ -75,6 +75,6 @@ public class DelegateResource {
     public Response delegate(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
         SpaceView space = spaces.require(idOrSlug, caller.userId());
-        return Response.ok(space.kind().select(delegates).one(space, userId)).build();
+        return Response.ok(space.kind().select(delegates).find(space, userId)).build();
     }
 }

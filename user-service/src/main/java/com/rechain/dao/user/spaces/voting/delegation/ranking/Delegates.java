@@ -12,5 +12,5 @@ public interface Delegates extends KindSpecific {
     List<DelegateView> top(
             SpaceView space, @Nullable UUID proposalId, @Nullable String topic, int limit);
 
-    DelegateView one(SpaceView space, UUID accountId);
+    DelegateView find(SpaceView space, UUID accountId);
 }

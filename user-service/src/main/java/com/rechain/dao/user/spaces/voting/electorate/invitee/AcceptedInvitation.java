@@ -61,7 +61,7 @@ record AcceptedInvitation(
     }
 
     /** Maps each accepted invitation to its own claim and those of the ones it represents. */
-    static Function<AcceptedInvitation, Stream<Claim>> withEarlier(
+    static Function<AcceptedInvitation, Stream<Claim>> loadClaims(
             Primary primary, List<AcceptedInvitation> accepted) {
         Stream<UUID> accountIds = accepted.stream().map(AcceptedInvitation::accountId);
         Stream<String> mailboxes = accepted.stream().flatMap(one -> one.mailboxes().stream());

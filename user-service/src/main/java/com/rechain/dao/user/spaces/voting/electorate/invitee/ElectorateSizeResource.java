@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.voting.electorate.invitee;
 
-import com.rechain.dao.platform.http.Caching;
+import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
 import com.rechain.dao.platform.openapi.Problems;
@@ -65,7 +65,7 @@ public class ElectorateSizeResource {
                             "Only members may see how many people can vote."));
         }
         return Response.ok(space.kind().select(sizesByKind).size(space))
-                .header(HttpHeaders.CACHE_CONTROL, Caching.FOR_THE_CALLER)
+                .header(HttpHeaders.CACHE_CONTROL, CacheControlValues.FOR_THE_CALLER)
                 .build();
     }
 }

@@ -68,6 +68,6 @@ public class InternalInviteeResource {
     @Operation(hidden = true)
     public List<InviteeContact> contacts(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid InvitationIds request) {
-        return contacts.of(spaceId, request.ids());
+        return contacts.findAll(spaceId, request.ids());
     }
 }

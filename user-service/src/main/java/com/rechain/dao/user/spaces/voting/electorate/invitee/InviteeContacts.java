@@ -14,8 +14,8 @@ import com.rechain.dao.user.spaces.core.weight.Weight;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
+import com.rechain.dao.user.spaces.members.invitation.validity.InvitationValidityQueries;
 import com.rechain.dao.user.spaces.members.invitation.validity.InvitedPerson;
-import com.rechain.dao.user.spaces.members.invitation.validity.SpaceFacts;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -74,11 +74,11 @@ public class InviteeContacts {
     private record OpenLink(UUID id, UUID invitationId, String address, @Nullable String locale) {}
 
     /** The people who have an open invitation now, each with their newest invitation's weight. */
-    public Map<InviteeContact, Weight> open(UUID spaceId) {
+    public Map<InviteeContact, Weight> findCurrentInvitees(UUID spaceId) {
         Map<UUID, Weight> weights = new HashMap<>();
         primary.call(c -> OpenInvitations.at(c, spaceId, clock.instant()))
                 .forEach(one -> weights.put(one.invitationIds().getFirst(), one.weight()));
-        return BulkCalls.of(weights.keySet(), ids -> of(spaceId, ids)).stream()
+        return BulkCalls.of(weights.keySet(), ids -> findAll(spaceId, ids)).stream()
                 .collect(
                         Collectors.toMap(
                                 one -> one,
@@ -86,14 +86,16 @@ public class InviteeContacts {
     }
 
     /** Finds the contacts of 1 to 1,000 invitations. Unknown ids are left out. */
-    List<InviteeContact> of(UUID spaceId, List<UUID> invitationIds) {
-        List<Invited> all = primary.call(c -> invited(new SpaceFacts(c, spaceId), invitationIds));
+    List<InviteeContact> findAll(UUID spaceId, List<UUID> invitationIds) {
+        List<Invited> all =
+                primary.call(
+                        c -> invited(new InvitationValidityQueries(c, spaceId), invitationIds));
         if (all.isEmpty()) {
             return List.of();
         }
         Map<UUID, OpenLink> links = links(all.stream().map(one -> one.latest().id()).toArray());
         Map<@Nullable UUID, ContactView> accounts = new HashMap<>();
-        contacts.of(
+        contacts.findActive(
                         all.stream()
                                 .flatMap(one -> Stream.ofNullable(one.person().accountId()))
                                 .toList())
@@ -107,7 +109,8 @@ public class InviteeContacts {
                 .toList();
     }
 
-    private static List<Invited> invited(SpaceFacts facts, List<UUID> ids) throws SQLException {
+    private static List<Invited> invited(InvitationValidityQueries facts, List<UUID> ids)
+            throws SQLException {
         List<Map.Entry<UUID, Invitation>> frozen =
                 Sql.of(FROZEN)
                         .with(facts.spaceId())

@@ -89,7 +89,7 @@ public class InviteeService {
                                 .with(spaceId, since, since)
                                 .list(c, AcceptedInvitation::read));
         Function<AcceptedInvitation, Stream<Claim>> claims =
-                AcceptedInvitation.withEarlier(primary, accepted);
+                AcceptedInvitation.loadClaims(primary, accepted);
         return accepted.stream()
                 .flatMap(one ->
                         claims.apply(one)
@@ -106,7 +106,7 @@ public class InviteeService {
         List<MembershipRow> rows =
                 primary.call(c -> Sql.of(MEMBERSHIPS).with(accountId).list(c, MembershipRow::read));
         Function<AcceptedInvitation, Stream<Claim>> claims =
-                AcceptedInvitation.withEarlier(
+                AcceptedInvitation.loadClaims(
                         primary,
                         rows.stream().flatMap(row -> Stream.ofNullable(row.accepted())).toList());
         return rows.stream().flatMap(row -> row.listed(claims)).distinct().toList();

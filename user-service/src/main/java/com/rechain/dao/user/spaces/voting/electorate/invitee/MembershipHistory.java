@@ -33,8 +33,8 @@ record MembershipHistory(
             """;
 
     /** Returns the histories by account id. Accounts without a membership row are left out. */
-    static Map<UUID, MembershipHistory> of(Connection connection, UUID spaceId, Set<UUID> accounts)
-            throws SQLException {
+    static Map<UUID, MembershipHistory> findAll(
+            Connection connection, UUID spaceId, Set<UUID> accounts) throws SQLException {
         List<UUID> all = List.copyOf(accounts);
         Map<UUID, MembershipHistory> found = new HashMap<>();
         for (int from = 0; from < all.size(); from += BATCH) {

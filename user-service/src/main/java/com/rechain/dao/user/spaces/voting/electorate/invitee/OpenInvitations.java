@@ -54,8 +54,8 @@ final class OpenInvitations {
                 Sql.of(OPEN).with(spaceId, at, at, at).list(connection, OpenInvitations::row);
         Map<UUID, UUID> accounts = accounts(connection, spaceId, rows);
         Map<UUID, MembershipHistory> known =
-                MembershipHistory.of(connection, spaceId, Set.copyOf(accounts.values()));
-        Weight defaultWeight = WeightLedger.ofNewMember(connection, spaceId);
+                MembershipHistory.findAll(connection, spaceId, Set.copyOf(accounts.values()));
+        Weight defaultWeight = WeightLedger.defaultWeight(connection, spaceId);
         int decimals = WeightScaleRows.current(connection, spaceId).decimals();
 
         Map<Object, List<Row>> byPerson = new LinkedHashMap<>();

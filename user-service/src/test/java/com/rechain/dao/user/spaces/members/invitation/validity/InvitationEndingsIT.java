@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.platform.domain.space.SpaceRole;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations.Entry;
 import com.rechain.dao.user.spaces.members.invitation.sending.InviteeStatus;
 import com.rechain.dao.user.support.FreshReads;
@@ -106,7 +106,7 @@ class InvitationEndingsIT {
     @Test
     void aLongListNamesOnePersonByAddressAndByAccount() {
         take("CONFIRM");
-        Offer offer = space.listEntry().offer();
+        InvitationOffer offer = space.listEntry().offer();
         List<Entry> entries = new ArrayList<>(List.of(space.listEntry()));
         for (int i = 0; i < 9_998; i++) {
             entries.add(

@@ -8,9 +8,9 @@ import com.rechain.dao.user.spaces.core.roster.MembershipState;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationEndReason;
 import com.rechain.dao.user.spaces.members.invitation.InvitationEnding;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationState;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,16 +44,20 @@ class InvitationRulesTest {
 
         for (SpaceRole role : SpaceRole.values()) {
             assertThat(
-                            InvitationRules.isBacked(
+                            InvitationRules.senderMayStillGrant(
                                     invitation, new InvitationSender.Member(role, SENT)))
                     .as("as %s", role)
                     .isEqualTo(givers.contains(role));
-            assertThat(InvitationRules.isBacked(invitation, new InvitationSender.Member(role, NOW)))
+            assertThat(
+                            InvitationRules.senderMayStillGrant(
+                                    invitation, new InvitationSender.Member(role, NOW)))
                     .as("back as %s", role)
                     .isFalse();
         }
-        assertThat(InvitationRules.isBacked(invitation, new InvitationSender.Gone())).isFalse();
-        assertThat(InvitationRules.isBacked(invitation, new InvitationSender.Proposal())).isTrue();
+        assertThat(InvitationRules.senderMayStillGrant(invitation, new InvitationSender.Gone()))
+                .isFalse();
+        assertThat(InvitationRules.senderMayStillGrant(invitation, new InvitationSender.Proposal()))
+                .isTrue();
     }
 
     @ParameterizedTest(name = "{0} at {1}, declined at {2}: {4}")
@@ -148,7 +152,7 @@ class InvitationRulesTest {
                 Ids.next(),
                 Ids.next(),
                 new Invitee.Account(ADA),
-                new Offer(role, null, ""),
+                new InvitationOffer(role, null, ""),
                 InvitationState.PENDING,
                 0,
                 by,

@@ -5,9 +5,9 @@ import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.members.invitation.Invitation;
 import com.rechain.dao.user.spaces.members.invitation.InvitationKind;
+import com.rechain.dao.user.spaces.members.invitation.InvitationOffer;
 import com.rechain.dao.user.spaces.members.invitation.InvitationRows;
 import com.rechain.dao.user.spaces.members.invitation.Invitee;
-import com.rechain.dao.user.spaces.members.invitation.Offer;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
 import com.rechain.dao.user.spaces.members.invitation.validity.Stage.Actor;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -125,7 +125,7 @@ final class RealSpace {
 
     BulkInvitations.Entry listEntry() {
         return new BulkInvitations.Entry(
-                Invitee.Address.of(guest.email()), new Offer(SpaceRole.AUTHOR, null, ""));
+                Invitee.Address.of(guest.email()), new InvitationOffer(SpaceRole.AUTHOR, null, ""));
     }
 
     /** Moves everything that has happened an hour into the past. */

@@ -8,7 +8,7 @@ import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.storage.sql.Sql;
 import com.rechain.dao.platform.storage.sql.SqlFunction;
 import com.rechain.dao.user.identity.account.AccountService;
-import com.rechain.dao.user.identity.account.AddressOwnership;
+import com.rechain.dao.user.identity.account.EmailOwnership;
 import com.rechain.dao.user.identity.token.AccessTokens;
 import com.rechain.dao.user.shared.text.email.EmailAddress;
 import com.rechain.dao.user.spaces.members.invitation.sending.BulkInvitations;
@@ -44,14 +44,14 @@ class Stage {
     private final String internalSecret;
 
     final AccountService accounts;
-    final AddressOwnership addresses;
+    final EmailOwnership addresses;
     final BulkInvitations lists;
 
     Stage(
             Primary primary,
             AccessTokens tokens,
             AccountService accounts,
-            AddressOwnership addresses,
+            EmailOwnership addresses,
             BulkInvitations lists,
             @ConfigProperty(name = "dao.internal.secret") String internalSecret) {
         this.primary = primary;

@@ -47,7 +47,7 @@ class DelegateRankingIT {
         members = DelegatingMembers.create();
         // The replica must know the space before a request can find it.
         Instant now = Instant.now();
-        Awaitility.await().atMost(SOON).until(() -> monitor.state().shows(now));
+        Awaitility.await().atMost(SOON).until(() -> monitor.state().hasAppliedUpTo(now));
         ada = members.ada();
         ben = members.ben();
         cay = members.cay();

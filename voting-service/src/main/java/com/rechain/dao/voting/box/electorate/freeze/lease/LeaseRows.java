@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.storage.sql.Columns;
 import com.rechain.dao.platform.storage.sql.Sql;
-import com.rechain.dao.voting.box.kind.FreezeLane;
+import com.rechain.dao.voting.box.kind.FreezeQueue;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -43,14 +43,14 @@ public final class LeaseRows {
      * Candidate leases for due electorates, most overdue first. The instant to freeze is strictly
      * in the past. Takes no locks, because the rows may be in several shards.
      */
-    public static List<Lease> due(Connection connection, FreezeLane lane, Instant now)
+    public static List<FreezeLease> due(Connection connection, FreezeQueue lane, Instant now)
             throws SQLException {
         return Sql.of(DUE)
-                .with(now, now, lane == FreezeLane.HOLDERS, BATCH_SIZE)
+                .with(now, now, lane == FreezeQueue.HOLDERS, BATCH_SIZE)
                 .list(
                         connection,
                         row ->
-                                new Lease(
+                                new FreezeLease(
                                         Columns.id(row, 1),
                                         Columns.id(row, 2),
                                         Ids.next(),
@@ -60,12 +60,12 @@ public final class LeaseRows {
     }
 
     /** A query that returns a row if {@link #due} would return a lease. */
-    public static List<Sql> anyDue(FreezeLane lane, Instant now) {
-        return List.of(Sql.of(ANY_DUE).with(now, now, lane == FreezeLane.HOLDERS));
+    public static List<Sql> anyDue(FreezeQueue lane, Instant now) {
+        return List.of(Sql.of(ANY_DUE).with(now, now, lane == FreezeQueue.HOLDERS));
     }
 
     /** Takes a lease; returns false if another instance was quicker. */
-    public static boolean take(Connection connection, Lease lease, Instant now, Instant until)
+    public static boolean take(Connection connection, FreezeLease lease, Instant now, Instant until)
             throws SQLException {
         return Sql.of(TAKE)
                         .with(
@@ -84,14 +84,17 @@ public final class LeaseRows {
      *
      * @throws LeaseLostException if the lease is lost
      */
-    static void renew(Connection connection, Lease lease, Instant until) throws SQLException {
+    static void renew(Connection connection, FreezeLease lease, Instant until) throws SQLException {
         if (Sql.of(RENEW).with(until, lease.proposalId(), lease.owner()).update(connection) != 1) {
             throw new LeaseLostException(lease.proposalId());
         }
     }
 
     public static int release(
-            Connection connection, Lease lease, Instant nextAttempt, @Nullable WaitingFor reason)
+            Connection connection,
+            FreezeLease lease,
+            Instant nextAttempt,
+            @Nullable WaitingFor reason)
             throws SQLException {
         return Sql.of(RELEASE)
                 .with(nextAttempt, reason, lease.proposalId(), lease.owner())

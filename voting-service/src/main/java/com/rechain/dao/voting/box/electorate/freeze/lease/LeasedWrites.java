@@ -14,26 +14,27 @@ import java.util.List;
  * Rows are buffered until they fill a chunk, so a small electorate needs only one transaction.
  */
 public final class LeasedWrites {
-    private final Lease lease;
+    private final FreezeLease lease;
     private final Primary primary;
     private final Duration term;
     private final int chunkSize;
     private final Clock clock;
-    private final List<Waiting<?>> buffered = new ArrayList<>();
+    private final List<BufferedChunk<?>> buffered = new ArrayList<>();
     private long renewedAt = System.nanoTime();
 
     /** Writes a part of a list. */
-    public interface Writing<T> {
+    public interface ChunkWriter<T> {
         void write(Connection connection, List<T> chunk) throws SQLException;
     }
 
-    private record Waiting<T>(Writing<T> writing, List<T> chunk) {
+    private record BufferedChunk<T>(ChunkWriter<T> writing, List<T> chunk) {
         void write(Connection connection) throws SQLException {
             writing.write(connection, chunk);
         }
     }
 
-    public LeasedWrites(Lease lease, Primary primary, Duration term, int chunkSize, Clock clock) {
+    public LeasedWrites(
+            FreezeLease lease, Primary primary, Duration term, int chunkSize, Clock clock) {
         this.lease = lease;
         this.primary = primary;
         this.term = term;
@@ -41,10 +42,10 @@ public final class LeasedWrites {
         this.clock = clock;
     }
 
-    public <T> void writeInChunks(List<T> items, Writing<T> writing) {
+    public <T> void writeInChunks(List<T> items, ChunkWriter<T> writing) {
         for (int from = 0; from < items.size(); from += chunkSize) {
             buffered.add(
-                    new Waiting<>(
+                    new BufferedChunk<>(
                             writing,
                             items.subList(from, Math.min(items.size(), from + chunkSize))));
             if (buffered.stream().mapToInt(rows -> rows.chunk().size()).sum() >= chunkSize) {
@@ -79,7 +80,7 @@ public final class LeasedWrites {
         T result =
                 primary.transact(connection -> {
                     holdsLease.apply(connection);
-                    for (Waiting<?> rows : buffered) {
+                    for (BufferedChunk<?> rows : buffered) {
                         rows.write(connection);
                     }
                     return work.apply(connection);

@@ -13,7 +13,7 @@ import com.rechain.dao.tally.power.Policy;
 import com.rechain.dao.tally.power.Scope;
 import com.rechain.dao.tally.record.VoteRecord;
 import com.rechain.dao.voting.box.Box;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberSource implements ElectorateSource {
     private final ElectorateApi users;
-    private final Lease lease;
+    private final FreezeLease lease;
     private final Box box;
-    private final MemberTerms terms;
+    private final ElectorateAdjustments terms;
     private final int pageSize;
     private final ElectoratePage firstPage;
     private final VoteScale scale;
@@ -41,7 +41,11 @@ public final class MemberSource implements ElectorateSource {
 
     /** Reads the invitees and the first page of members, which has the scale of the weights. */
     public MemberSource(
-            ElectorateApi users, Lease lease, Box box, MemberTerms terms, int pageSize) {
+            ElectorateApi users,
+            FreezeLease lease,
+            Box box,
+            ElectorateAdjustments terms,
+            int pageSize) {
 
         this.users = users;
         this.lease = lease;
@@ -138,7 +142,7 @@ public final class MemberSource implements ElectorateSource {
             DelegationPage page =
                     users.delegations(
                             lease.spaceId(),
-                            lease.takenAt().toString(),
+                            lease.weightsAsOf().toString(),
                             Objects.requireNonNull(vote.proposalId()),
                             vote.labels(),
                             after,
@@ -151,7 +155,7 @@ public final class MemberSource implements ElectorateSource {
 
     private List<FrozenInvitee> readInvitees() {
         List<ElectorateApi.Invitee> invited =
-                users.invitees(lease.spaceId(), lease.takenAt().toString());
+                users.invitees(lease.spaceId(), lease.weightsAsOf().toString());
         invited.forEach(terms::recordInvitee);
         return FrozenInvitee.of(invited.stream().map(scale::convert).toList());
     }
@@ -161,7 +165,7 @@ public final class MemberSource implements ElectorateSource {
     }
 
     private ElectoratePage read(@Nullable UUID after) {
-        return users.electorate(lease.spaceId(), lease.takenAt().toString(), after, pageSize);
+        return users.electorate(lease.spaceId(), lease.weightsAsOf().toString(), after, pageSize);
     }
 
     private static Delegation delegation(Edge edge) {

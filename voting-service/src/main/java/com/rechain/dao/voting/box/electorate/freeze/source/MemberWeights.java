@@ -4,7 +4,7 @@ import com.rechain.dao.platform.domain.userservice.ElectorateApi;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxRows;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.eclipse.microprofile.rest.client.inject.RestClient;
 
@@ -20,8 +20,8 @@ public class MemberWeights implements WeightSource {
     }
 
     @Override
-    public ElectorateSource open(Lease lease, Box box, int pageSize) {
-        MemberTerms terms =
+    public ElectorateSource open(FreezeLease lease, Box box, int pageSize) {
+        ElectorateAdjustments terms =
                 () -> primary.call(connection -> BoxRows.runoffOf(connection, box.proposalId()));
         return new MemberSource(users, lease, box, terms, pageSize);
     }

@@ -3,7 +3,7 @@ package com.rechain.dao.voting.box.electorate.freeze.source;
 import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.voting.box.Box;
 import com.rechain.dao.voting.box.BoxCancellation.Failure;
-import com.rechain.dao.voting.box.electorate.freeze.lease.Lease;
+import com.rechain.dao.voting.box.electorate.freeze.lease.FreezeLease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Supplies the voters and weights for one kind of vote. */
 public interface WeightSource {
     /** Reads the first page of voters, so it throws if user-service cannot serve it yet. */
-    ElectorateSource open(Lease lease, Box box, int pageSize);
+    ElectorateSource open(FreezeLease lease, Box box, int pageSize);
 
     /** The failure if it is too late to open the vote; empty if it may still open. */
     default Optional<Failure> missedDeadline(Box box, Instant now) {

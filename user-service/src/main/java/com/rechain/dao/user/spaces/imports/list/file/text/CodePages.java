@@ -62,7 +62,7 @@ public final class CodePages {
     }
 
     /** Decodes a garbled cell in each code page that fits. The keys are the code page names. */
-    public static Map<String, String> readings(String cell) {
+    public static Map<String, String> decodings(String cell) {
         byte[] bytes = new byte[cell.length()];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) CHARACTERS.indexOf(cell.charAt(i));

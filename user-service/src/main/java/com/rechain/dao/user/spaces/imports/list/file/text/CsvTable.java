@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.dataformat.csv.CsvMapper;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
-import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFileErrors;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import com.rechain.dao.user.spaces.imports.list.file.RowCollector;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class CsvTable {
                 line += 1 + (int) LINE_BREAK.matcher(String.join(" ", texts)).results().count();
             }
         } catch (JsonProcessingException _) {
-            throw FileRefusals.unreadable(
+            throw ListFileErrors.unreadable(
                     "quotes",
                     ("The quotes do not match, in line %d or after. A cell that begins with a quote ends"
                                     + " with one; a quote within it is written twice.")

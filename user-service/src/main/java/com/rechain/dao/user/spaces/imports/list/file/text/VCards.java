@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.imports.list.file.text;
 
-import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFileErrors;
 import com.rechain.dao.user.spaces.imports.list.file.Row;
 import com.rechain.dao.user.spaces.imports.list.file.RowCollector;
 import ezvcard.VCard;
@@ -50,7 +50,7 @@ final class VCards {
                 number++;
             }
         } catch (IOException _) {
-            throw FileRefusals.damaged();
+            throw ListFileErrors.damaged();
         }
         return rows.rows();
     }

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.imports.list.file.workbook;
 
-import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFileErrors;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,14 +76,14 @@ final class BoundedXml extends StreamReaderDelegate {
     /** Refuses a text that is longer than Excel allows in a cell. */
     static void requireShort(CharSequence text) {
         if (text.length() > Short.MAX_VALUE) {
-            throw FileRefusals.tooLarge(
+            throw ListFileErrors.tooLarge(
                     "A cell can have at most %d characters".formatted(Short.MAX_VALUE));
         }
     }
 
     private static void require(boolean isWithinLimits) {
         if (!isWithinLimits) {
-            throw FileRefusals.tooLarge("A part of the workbook is too long or too complex");
+            throw ListFileErrors.tooLarge("A part of the workbook is too long or too complex");
         }
     }
 }

@@ -81,7 +81,7 @@ final class OdsSheets {
     private Sheet sheet(ToIntFunction<String> maxRowsBySheet) throws XMLStreamException {
         String name = xml.attribute("name");
         boolean hidden = hiddenStyles.contains(xml.attribute("style-name"));
-        SheetBuilder sheet = new SheetBuilder(maxRowsBySheet.applyAsInt(name));
+        WorksheetBuilder sheet = new WorksheetBuilder(maxRowsBySheet.applyAsInt(name));
         columnStyles.clear();
         int number = 1;
         while (xml.nextWithin("table")) {
@@ -100,7 +100,7 @@ final class OdsSheets {
         return sheet.build(name, hidden);
     }
 
-    private void readColumns(SheetBuilder sheet, boolean isHidden) {
+    private void readColumns(WorksheetBuilder sheet, boolean isHidden) {
         int first = columnStyles.size();
         int count = Math.min(repeats("number-columns-repeated"), RowCollector.MAX_COLUMNS - first);
         columnStyles.addAll(Collections.nCopies(count, style("default-cell-style-name")));
@@ -110,7 +110,7 @@ final class OdsSheets {
     }
 
     /** Returns the column of the next cell. */
-    private int readCell(SheetBuilder sheet, int row, int column) throws XMLStreamException {
+    private int readCell(WorksheetBuilder sheet, int row, int column) throws XMLStreamException {
         int end = Math.addExact(column, repeats("number-columns-repeated"));
         sheet.merge(column, row, row + repeats("number-rows-spanned") - 1);
         CellStyle style =
@@ -124,10 +124,12 @@ final class OdsSheets {
         String shown = Cells.trim(text(sheet.notes(), row, column));
         // LibreOffice saves an error such as #REF! with the value 0.
         boolean isNumber =
-                NUMBERS.contains(type) && !shown.startsWith("#") && SheetNumbers.isNumber(value);
+                NUMBERS.contains(type)
+                        && !shown.startsWith("#")
+                        && WorksheetNumbers.isNumber(value);
         String text =
                 isNumber
-                        ? SheetNumbers.text(new BigDecimal(value), type.equals("percentage"))
+                        ? WorksheetNumbers.text(new BigDecimal(value), type.equals("percentage"))
                         : date.isEmpty() ? shown : date;
         if (isNumber && (text.contains(".") || type.equals("percentage"))) {
             boolean isPercentage = type.equals("percentage");

@@ -1,7 +1,7 @@
 package com.rechain.dao.user.spaces.imports.list.file.workbook;
 
 import com.fasterxml.aalto.stax.InputFactoryImpl;
-import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFileErrors;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ final class WorkbookArchive implements Closeable {
         zip = ZipFile.builder().setByteArray(file).get();
         parts = Collections.list(zip.getEntries());
         if (parts.size() > MAX_PARTS) {
-            throw FileRefusals.tooLarge(
+            throw ListFileErrors.tooLarge(
                     "A workbook can have at most %d parts".formatted(MAX_PARTS));
         }
         // Count the unpacked bytes, because the sizes in the ZIP directory can be forged.
@@ -44,7 +44,7 @@ final class WorkbookArchive implements Closeable {
                 for (int read = 0; read >= 0; read = content.read(buffer)) {
                     left -= read;
                     if (left < 0) {
-                        throw FileRefusals.tooLarge(
+                        throw ListFileErrors.tooLarge(
                                 "A workbook can have at most %d MB when it is unpacked"
                                         .formatted(MAX_UNPACKED_MB));
                     }

@@ -38,16 +38,17 @@ final class XlsxCells {
     }
 
     /** Adds the cell at the cursor to {@code sheet}. */
-    void read(XmlCursor xml, int row, int column, SheetBuilder sheet) throws XMLStreamException {
+    void read(XmlCursor xml, int row, int column, WorksheetBuilder sheet)
+            throws XMLStreamException {
         String type = xml.attribute("t");
         XlsxStyles.Format format = styles.get(xml.number("s", 0));
         Text text = content(xml, type, formula -> sheet.notes().addLink(row, column, formula));
         String value = text.value();
-        boolean isNumber = (type.isEmpty() || type.equals("n")) && SheetNumbers.isNumber(value);
+        boolean isNumber = (type.isEmpty() || type.equals("n")) && WorksheetNumbers.isNumber(value);
         if (isNumber && format.isDate()) {
             value = date(Double.parseDouble(value));
         } else if (isNumber) {
-            value = SheetNumbers.text(new BigDecimal(value), format.style().isPercentage());
+            value = WorksheetNumbers.text(new BigDecimal(value), format.style().isPercentage());
         }
         CellStyle style = text.isStruck() ? format.style().struck() : format.style();
         sheet.setCell(column, value, isNumber && !format.isDate(), style);

@@ -1,6 +1,6 @@
 package com.rechain.dao.user.spaces.imports.list.file.workbook;
 
-import com.rechain.dao.user.spaces.imports.list.file.FileRefusals;
+import com.rechain.dao.user.spaces.imports.list.file.ListFileErrors;
 import com.rechain.dao.user.spaces.imports.list.file.RowCollector;
 import java.io.IOException;
 import java.time.Duration;
@@ -97,11 +97,11 @@ final class XlsxSheets {
         List<Sheet> sheets = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (Tab tab : tabs) {
-            SheetBuilder sheet = new SheetBuilder(maxRowsBySheet.applyAsInt(tab.name()));
+            WorksheetBuilder sheet = new WorksheetBuilder(maxRowsBySheet.applyAsInt(tab.name()));
             ZipArchiveEntry part = find(tab.target()).orElseThrow();
             // Sheets that share a part would multiply the unpacked size.
             if (!seen.add(part.getName())) {
-                throw FileRefusals.damaged();
+                throw ListFileErrors.damaged();
             }
             XmlCursor xml = archive.xml(part);
             Map<String, String> related = sheet.isFull() ? Map.of() : relations(tab.target(), "Id");
@@ -158,13 +158,13 @@ final class XlsxSheets {
 
     private static void requireTime(long deadline, Duration maxTime) {
         if (System.nanoTime() - deadline > 0) {
-            throw FileRefusals.tooLarge(
+            throw ListFileErrors.tooLarge(
                     "A workbook must be readable in %d seconds".formatted(maxTime.toSeconds()));
         }
     }
 
     /** Reads one element and returns the last row number so far, as rows may omit theirs. */
-    private int readElement(XmlCursor xml, SheetBuilder sheet, int lastRow)
+    private int readElement(XmlCursor xml, WorksheetBuilder sheet, int lastRow)
             throws XMLStreamException {
         if (xml.is("row")) {
             int number = Math.max(lastRow + 1, xml.number("r", 0));
@@ -181,7 +181,8 @@ final class XlsxSheets {
         return lastRow;
     }
 
-    private void readRow(XmlCursor xml, SheetBuilder sheet, int number) throws XMLStreamException {
+    private void readRow(XmlCursor xml, WorksheetBuilder sheet, int number)
+            throws XMLStreamException {
         boolean isHidden = xml.flag("hidden", false);
         for (int column = -1; xml.nextWithin("row"); ) {
             if (xml.is("c")) {

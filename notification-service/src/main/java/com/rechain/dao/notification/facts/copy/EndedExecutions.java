@@ -1,0 +1,31 @@
+package com.rechain.dao.notification.facts.copy;
+
+import com.rechain.dao.platform.storage.sql.Primary;
+import com.rechain.dao.platform.storage.sql.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.UUID;
+
+/** Tracks the proposals whose actions were executed, were vetoed or have expired. */
+@ApplicationScoped
+public class EndedExecutions {
+    private static final String END = "UPDATE proposal SET actions_ended = TRUE WHERE id = ?";
+    private static final String ENDED =
+            "SELECT id FROM proposal WHERE actions_ended = TRUE AND id IN ";
+
+    private final Primary primary;
+
+    EndedExecutions(Primary primary) {
+        this.primary = primary;
+    }
+
+    public void add(UUID proposalId) {
+        primary.call(Sql.of(END).with(proposalId)::update);
+    }
+
+    /** Filters one or more ids to the proposals whose actions have ended. */
+    public List<UUID> filterEnded(List<UUID> proposalIds) {
+        return primary.call(
+                Sql.of(ENDED).add(Sql.marks(proposalIds.size()), proposalIds.toArray())::ids);
+    }
+}
