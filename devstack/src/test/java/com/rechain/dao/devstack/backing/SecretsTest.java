@@ -38,6 +38,6 @@ class SecretsTest {
     void anAccountDoesNotShowItsPassword() {
         DatabaseAccount account = SchemaRole.APP.accountIn(Schema.VOTING, Secrets.in(folder));
 
-        assertThat(account).hasToString("Account[voting_app]");
+        assertThat(account).hasToString("DatabaseAccount[voting_app]");
     }
 }
