@@ -20,6 +20,7 @@ import "./brand";
 import "./components/file/file-access";
 import "./components/file/save-file";
 import "./components/form/action-button";
+import "./components/form/button";
 import "./components/form/checkbox";
 import "./components/form/drafts";
 import "./components/form/field";

@@ -4,6 +4,7 @@ import type { Account } from "../api/account/session";
 import { hasPasskeys } from "../api/account/webauthn";
 import { useGet } from "../api/queries";
 import { ActionButton } from "../components/form/action-button";
+import { Button } from "../components/form/button";
 import { toast } from "../components/overlay/toast";
 import { messages } from "../i18n/messages";
 import { deviceNameOf } from "./device-name";
@@ -48,9 +49,7 @@ export default function CredentialPrompt({ user, onDismiss }: { user: Account; o
           </ActionButton>
         )}
         <SetPasswordButton onDone={dismiss} />
-        <button type="button" class="button small" onClick={dismiss}>
-          {text("offer.skip")}
-        </button>
+        <Button kind="small" label={text("offer.skip")} onClick={dismiss} />
       </div>
       <ReauthDialog />
     </section>

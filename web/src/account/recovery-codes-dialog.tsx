@@ -1,4 +1,5 @@
 import { saveFile } from "../components/file/save-file";
+import { Button } from "../components/form/button";
 import { Dialog } from "../components/overlay/dialog";
 import { Notice } from "../components/page/notice";
 import { CopyButton } from "../components/text/copy-button";
@@ -36,17 +37,11 @@ export function RecoveryCodesDialog({ codes, handle, onClose }: Props) {
         <p class="quiet small">{text("codes.hint")}</p>
       </div>
       <div class="row">
-        <button type="button" class="button primary" onClick={() => print()}>
-          {text("codes.print")}
-        </button>
-        <button type="button" class="button" onClick={save}>
-          {text("codes.save")}
-        </button>
+        <Button kind="primary" label={text("codes.print")} onClick={() => print()} />
+        <Button label={text("codes.save")} onClick={save} />
         <CopyButton value={codes.join("\n")} />
       </div>
-      <button type="button" class="button wide" onClick={onClose}>
-        {text("codes.done")}
-      </button>
+      <Button kind="wide" label={text("codes.done")} onClick={onClose} />
     </Dialog>
   );
 }

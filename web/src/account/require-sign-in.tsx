@@ -1,6 +1,7 @@
 // Wraps a page that needs an account. Guests see a prompt to sign in, and the page once they have.
 import type { ComponentChildren } from "preact";
 import { type Account, account } from "../api/account/session";
+import { ButtonLink } from "../components/form/button";
 import { EmptyState } from "../components/list/empty-state";
 import { Page } from "../components/page/page";
 import { SignInLink } from "../components/page/sign-in-link";
@@ -28,9 +29,7 @@ export function RequireSignIn({ title, why, children }: Props) {
         {why && <p class="quiet">{why}</p>}
         <p class="row">
           <SignInLink />
-          <a class="button" href={registerHref()}>
-            {text("register")}
-          </a>
+          <ButtonLink label={text("register")} href={registerHref()} />
         </p>
       </EmptyState>
     </Page>

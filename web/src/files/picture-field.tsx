@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ActionButton } from "../components/form/action-button";
+import { Button } from "../components/form/button";
 import { toast } from "../components/overlay/toast";
 import { type DisplayError, useDescribeError } from "../i18n/errors";
 import { messages } from "../i18n/messages";
@@ -72,11 +73,7 @@ export function PictureField({ of, children, hasPicture, spaceId, onChange }: Pr
             accept="image/*"
             onChoose={([chosen]) => setFile(chosen ?? null)}
           />
-          {file && (
-            <button type="button" class="button small" onClick={clearFile}>
-              {text("leave-out")}
-            </button>
-          )}
+          {file && <Button kind="small" label={text("leave-out")} onClick={clearFile} />}
           {hasPicture && (
             <ActionButton kind="small" ariaLabel={`${text("take-away")}: ${text(of)}`} onPress={() => save(null)}>
               {text("take-away")}

@@ -3,6 +3,7 @@ import { type Account, account, usesWallet } from "../api/account/session";
 import { signOut } from "../api/account/sign-out";
 import { lastRead } from "../api/notifications";
 import { useGet } from "../api/queries";
+import { ButtonLink } from "../components/form/button";
 import { lazy } from "../components/loading/lazy";
 import { Menu } from "../components/overlay/menu";
 import { toast } from "../components/overlay/toast";
@@ -37,9 +38,7 @@ export function Header() {
         {user ? (
           <PersonMenu user={user} />
         ) : (
-          <a class="button small primary" href="#sign-in">
-            {text("sign-in")}
-          </a>
+          <ButtonLink kind="small primary" label={text("sign-in")} href="#sign-in" />
         )}
       </div>
       {hasWallet && <WalletStatus />}

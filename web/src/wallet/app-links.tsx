@@ -1,4 +1,6 @@
 // Links that open this page in the browsers of wallet apps, in the formats that their makers publish.
+
+import { ButtonLink } from "../components/form/button";
 import { safeOrigin } from "./safe/frame";
 
 /** Without query and fragment, which can have secrets: the links lead through other companies' servers. */
@@ -18,12 +20,7 @@ export function AppLinks() {
   return (
     <>
       {Object.entries(links).map(
-        ([name, link]) =>
-          link && (
-            <a key={name} class="button small" href={link}>
-              {name}
-            </a>
-          ),
+        ([name, link]) => link && <ButtonLink key={name} kind="small" label={name} href={link} />,
       )}
     </>
   );

@@ -1,6 +1,7 @@
 // Dialogs shown before the wallet's own prompts. Their messages are loaded on demand.
 import { type ComponentChildren, render } from "preact";
 import { api } from "../api/client";
+import { Button } from "../components/form/button";
 import { confirm, Dialog } from "../components/overlay/dialog";
 import { language } from "../i18n/language";
 import { loadMessages, messages } from "../i18n/messages";
@@ -31,11 +32,7 @@ async function showDialog<T>(title: "choose" | "apps", content: (answer: (value:
 
 export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<InstalledWallet | null> {
   return showDialog<InstalledWallet>("choose", (answer) =>
-    wallets.map((wallet) => (
-      <button key={wallet.id} type="button" class="button" dir="auto" onClick={() => answer(wallet)}>
-        {wallet.name}
-      </button>
-    )),
+    wallets.map((wallet) => <Button key={wallet.id} label={wallet.name} dir="auto" onClick={() => answer(wallet)} />),
   );
 }
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type DisplayError, useDescribeError } from "../../i18n/errors";
+import { Button } from "./button";
 
 interface Props {
   /** Classes beside `button`: "small primary". */
@@ -35,9 +36,7 @@ export function ActionButton({ kind = "", ariaLabel, onPress, errorText, childre
   };
   return (
     <>
-      <button type="button" class={`button ${kind}`.trim()} aria-label={ariaLabel} aria-busy={isBusy} onClick={press}>
-        {children}
-      </button>
+      <Button kind={kind} label={children} aria-label={ariaLabel} aria-busy={isBusy} onClick={press} />
       {problem && (
         <span class="error" role="alert">
           {errorText?.(problem) ?? describeError(problem)}

@@ -1,5 +1,6 @@
 // A button that opens a form in a dialog. The dialog's code is loaded on the first press.
 import { useLazyDialog } from "../overlay/use-lazy-dialog";
+import { Button } from "./button";
 import type { FormDialogProps } from "./form-dialog";
 
 interface Props extends Omit<FormDialogProps, "action" | "onClose"> {
@@ -16,9 +17,7 @@ export function FormButton({ label, kind = "small", ariaLabel, title, action = l
   const [FormDialog, open, close] = useLazyDialog(() => import("./form-dialog").then((file) => file.FormDialog));
   return (
     <>
-      <button type="button" class={`button ${kind}`.trim()} aria-label={ariaLabel} onClick={open}>
-        {label}
-      </button>
+      <Button kind={kind} label={label} aria-label={ariaLabel} onClick={open} />
       {FormDialog && (
         <FormDialog {...form} title={title} action={action} onClose={close}>
           {children}

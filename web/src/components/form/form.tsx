@@ -4,6 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type DisplayError, describeFieldError, useDescribeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
 import { Icon } from "../picture/icon";
+import { Button } from "./button";
 import { readDraft, removeDraft, writeDraftDebounced } from "./drafts";
 import { FieldErrors } from "./field";
 
@@ -119,9 +120,7 @@ export function Form({
         {children}
       </FieldErrors.Provider>
       <div class="row">
-        <button type="submit" class={isDangerous ? "button danger" : "button primary"} aria-busy={isSending}>
-          {action}
-        </button>
+        <Button type="submit" kind={isDangerous ? "danger" : "primary"} label={action} aria-busy={isSending} />
         {secondaryAction}
       </div>
     </form>

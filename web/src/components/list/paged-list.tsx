@@ -2,6 +2,7 @@
 import { type ComponentChildren, Fragment } from "preact";
 import { messages } from "../../i18n/messages";
 import type { LoadedList } from "../../loaded";
+import { Button } from "../form/button";
 import { Await } from "../loading/await";
 import { ErrorNotice } from "../loading/error-notice";
 import { Skeleton } from "../loading/skeleton";
@@ -44,9 +45,7 @@ export function PagedList<T>(props: Props<T> & KeyProp<T>) {
             )}
             {of.problem && <ErrorNotice problem={of.problem} reload={of.loadMore} />}
             {of.hasMore && !of.problem && (
-              <button type="button" class="button more" onClick={of.loadMore} aria-busy={of.isLoadingMore}>
-                {text("more")}
-              </button>
+              <Button kind="more" label={text("more")} onClick={of.loadMore} aria-busy={of.isLoadingMore} />
             )}
           </>
         )

@@ -1,6 +1,7 @@
 // A search field that searches while the user types.
 import { useEffect, useRef } from "preact/hooks";
 import { messages } from "../../i18n/messages";
+import { Button } from "../form/button";
 import { useId } from "../form/use-id";
 import { Icon } from "../picture/icon";
 
@@ -63,11 +64,7 @@ export function SearchField({ label, value, onSearch, isExact = false, status }:
           maxLength={100}
           onInput={isExact ? undefined : scheduleSearch}
         />
-        {isExact && (
-          <button type="submit" class="button">
-            {text("search")}
-          </button>
-        )}
+        {isExact && <Button type="submit" label={text("search")} />}
         <span class="hidden" role="status">
           {status}
         </span>

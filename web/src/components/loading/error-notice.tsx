@@ -1,6 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { type DisplayError, useDescribeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
+import { Button } from "../form/button";
 import { SignInPrompt } from "../page/sign-in-prompt";
 import { Icon } from "../picture/icon";
 
@@ -25,9 +26,7 @@ export function ErrorNotice({ problem, reload }: { problem: DisplayError; reload
         {wait > 0 && <p>{text("again.in", { count: wait })}</p>}
         {reload && (
           <p>
-            <button type="button" class="button small" onClick={reload}>
-              {text("again")}
-            </button>
+            <Button kind="small" label={text("again")} onClick={reload} />
           </p>
         )}
         {problem.traceId && problem.code === "internal-error" && (

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { messages } from "../../i18n/messages";
 import { Store, useStore } from "../../store";
+import { Button } from "../form/button";
 import { Icon } from "../picture/icon";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");
@@ -80,12 +81,8 @@ function ConfirmDialog({ title, body, action, isDangerous, answer }: Confirmatio
     <Dialog title={title} onClose={() => end(false)}>
       {body && <div class="prose">{body}</div>}
       <div class="row end">
-        <button type="button" class="button" onClick={() => end(false)}>
-          {text("cancel")}
-        </button>
-        <button type="button" class={isDangerous ? "button danger" : "button primary"} onClick={() => end(true)}>
-          {action}
-        </button>
+        <Button label={text("cancel")} onClick={() => end(false)} />
+        <Button kind={isDangerous ? "danger" : "primary"} label={action} onClick={() => end(true)} />
       </div>
     </Dialog>
   );

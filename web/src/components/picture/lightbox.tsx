@@ -3,6 +3,7 @@ import { messages } from "../../i18n/messages";
 import { FileAccessContext } from "../file/file-access";
 import { shapeOf } from "../file/file-key";
 import { RemoveFileForm } from "../file/remove-file";
+import { Button } from "../form/button";
 import { Dialog } from "../overlay/dialog";
 import { isLongPicture } from "./long-picture";
 import { Picture } from "./picture";
@@ -29,9 +30,7 @@ export function Lightbox({ of, alt, onClose, onRemoved }: Props) {
       {isAsking && <RemoveFileForm of={of} onRemoved={onRemoved} />}
       {canRemove && !isAsking && (
         <p class="row end">
-          <button type="button" class="button small danger" onClick={() => ask(true)}>
-            {text("remove")}
-          </button>
+          <Button kind="small danger" label={text("remove")} onClick={() => ask(true)} />
         </p>
       )}
     </Dialog>

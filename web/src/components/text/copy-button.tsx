@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { messages } from "../../i18n/messages";
+import { Button } from "../form/button";
 import { toast } from "../overlay/toast";
-import { Icon } from "../picture/icon";
 
 const text = messages<typeof import("../../i18n/common.en.json")>("common");
 
@@ -22,10 +22,5 @@ export function CopyButton({ value, label = text("copy") }: { value: string; lab
       toast(text("copy-failed"), "danger");
     }
   };
-  return (
-    <button type="button" class="button small" onClick={copy}>
-      <Icon name={isDone ? "check" : "copy"} />
-      {label}
-    </button>
-  );
+  return <Button kind="small" icon={isDone ? "check" : "copy"} label={label} onClick={copy} />;
 }

@@ -1,6 +1,7 @@
 // A text area for Markdown, with a toolbar and a preview.
 import { useRef, useState } from "preact/hooks";
 import { messages } from "../../i18n/messages";
+import { Button } from "../form/button";
 import { TextArea } from "../form/field";
 import { lazy } from "../loading/lazy";
 import { Icon, type IconName } from "../picture/icon";
@@ -70,9 +71,12 @@ export function MarkdownEditor({ value, onChange, rows = 10, ...field }: Props) 
               <Icon name={icon} />
             </button>
           ))}
-        <button type="button" class="button small" aria-pressed={isPreview} onClick={() => setPreview(!isPreview)}>
-          {text(isPreview ? "write" : "preview")}
-        </button>
+        <Button
+          kind="small"
+          label={text(isPreview ? "write" : "preview")}
+          aria-pressed={isPreview}
+          onClick={() => setPreview(!isPreview)}
+        />
       </div>
     </div>
   );

@@ -1,5 +1,5 @@
 import { useRef } from "preact/hooks";
-import { Icon } from "../../components/picture/icon";
+import { Button } from "../../components/form/button";
 
 interface Props {
   icon: "picture" | "camera";
@@ -15,10 +15,7 @@ export function FileButton({ icon, label, onChoose, ...input }: Props) {
   const field = useRef<HTMLInputElement>(null);
   return (
     <>
-      <button type="button" class="button small" onClick={() => field.current?.click()}>
-        <Icon name={icon} />
-        {label}
-      </button>
+      <Button kind="small" icon={icon} label={label} onClick={() => field.current?.click()} />
       <input
         {...input}
         ref={field}

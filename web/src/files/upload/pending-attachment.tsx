@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { Schemas } from "../../api/types";
+import { Button } from "../../components/form/button";
 import { useId } from "../../components/form/use-id";
 import { Icon } from "../../components/picture/icon";
 import { messages } from "../../i18n/messages";
@@ -35,11 +36,7 @@ export function PendingAttachment({ file, spaceId, isFirst, onDone }: Props) {
       onDone(upload, alt);
     }
   }, [upload, alt]);
-  const leaveOut = (
-    <button type="button" class="button small" onClick={() => onDone(null, "")}>
-      {text("leave-out")}
-    </button>
-  );
+  const leaveOut = <Button kind="small" label={text("leave-out")} onClick={() => onDone(null, "")} />;
   return (
     <div class="new-file">
       {isDocument ? <Icon name="download" /> : <Thumbnail file={file} />}
@@ -127,9 +124,7 @@ function AltTextInput({ isFirst, isBusy, onConfirm, children }: AltTextProps) {
         </span>
       </label>
       <div class="row">
-        <button type="button" class="button small primary" aria-busy={isBusy} onClick={submit}>
-          {text("insert")}
-        </button>
+        <Button kind="small primary" label={text("insert")} aria-busy={isBusy} onClick={submit} />
         {children}
       </div>
     </>

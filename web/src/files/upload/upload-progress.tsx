@@ -1,3 +1,4 @@
+import { Button } from "../../components/form/button";
 import { ProgressBar } from "../../components/picture/progress-bar";
 import { useDescribeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
@@ -14,9 +15,7 @@ export function UploadProgress({ file, state }: { file: File; state: UploadState
     return (
       <div role="alert">
         <p class="error">{describeError(problem)}</p>
-        <button type="button" class="button small" onClick={retry}>
-          {text("again")}
-        </button>
+        <Button kind="small" label={text("again")} onClick={retry} />
       </div>
     );
   }

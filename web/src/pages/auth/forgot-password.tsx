@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../api/client";
+import { Button } from "../../components/form/button";
 import { EmailField } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Disclosure } from "../../components/page/disclosure";
@@ -40,9 +41,7 @@ function MailSentPage({ to, onBack }: { to: string; onBack(): void }) {
       <div class="stack" role="status">
         <p class="row">
           <SignInLink />
-          <button type="button" class="button" onClick={onBack}>
-            {text("forgot.other")}
-          </button>
+          <Button label={text("forgot.other")} onClick={onBack} />
         </p>
         <Disclosure title={text("forgot.none")}>
           {() => (

@@ -4,6 +4,7 @@ import { type OidcCallback, oidcReturnPath, signInWithOidc, takeOidcCallback } f
 import { account } from "../../api/account/session";
 import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
+import { ButtonLink } from "../../components/form/button";
 import { Form } from "../../components/form/form";
 import { ErrorNotice } from "../../components/loading/error-notice";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -66,11 +67,7 @@ function NextStepLinks() {
 }
 
 function BackLink() {
-  return (
-    <a class="button" href={oidcReturnPath()}>
-      {text("provider.back")}
-    </a>
-  );
+  return <ButtonLink label={text("provider.back")} href={oidcReturnPath()} />;
 }
 
 function LinkIdentity({ callback }: { callback: OidcCallback }) {

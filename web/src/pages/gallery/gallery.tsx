@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { Problem } from "../../api/problem";
 import { ActionButton } from "../../components/form/action-button";
+import { Button } from "../../components/form/button";
 import { ChoiceGroup, Field, Select, TextArea } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { EmptyState } from "../../components/list/empty-state";
@@ -137,9 +138,7 @@ export default function GalleryPage() {
         <div class="stack">
           <EmptyState icon="vote" title="No proposal yet">
             <p class="quiet">Say what belongs here, and offer the first step.</p>
-            <button type="button" class="button primary">
-              Write a proposal
-            </button>
+            <Button kind="primary" label="Write a proposal" />
           </EmptyState>
           <ErrorNotice problem={new Problem("unavailable", 503, "", [], 9)} reload={() => {}} />
           <ErrorNotice problem={new Problem("not-found", 404, "")} />
@@ -167,24 +166,12 @@ function Buttons() {
   };
   return (
     <div class="row">
-      <button type="button" class="button primary" onClick={() => toast("Your vote is stored")}>
-        Primary, toast
-      </button>
-      <button type="button" class="button" onClick={() => setOpen(true)}>
-        Dialog
-      </button>
-      <button type="button" class="button danger" onClick={ask}>
-        confirm
-      </button>
-      <button type="button" class="button small">
-        Small
-      </button>
-      <button type="button" class="button primary" aria-busy="true">
-        Being sent
-      </button>
-      <button type="button" class="button" disabled>
-        Disabled
-      </button>
+      <Button kind="primary" label="Primary, toast" onClick={() => toast("Your vote is stored")} />
+      <Button label="Dialog" onClick={() => setOpen(true)} />
+      <Button kind="danger" label="confirm" onClick={ask} />
+      <Button kind="small" label="Small" />
+      <Button kind="primary" label="Being sent" aria-busy="true" />
+      <Button label="Disabled" disabled />
       <Menu label="More" button={<Icon name="plus" />}>
         <li>
           <a href="/parts">Members</a>

@@ -1,5 +1,6 @@
 import { useGet } from "../../api/queries";
 import { brand } from "../../brand";
+import { ButtonLink } from "../../components/form/button";
 import { ErrorNotice } from "../../components/loading/error-notice";
 import { lazy } from "../../components/loading/lazy";
 import { Page } from "../../components/page/page";
@@ -29,11 +30,7 @@ export function GuestHome() {
         actions={
           <>
             <SignInLink />
-            {first && (
-              <a class="button" href={`/s/${first.slug}`}>
-                {text("all-votes")}
-              </a>
-            )}
+            {first && <ButtonLink label={text("all-votes")} href={`/s/${first.slug}`} />}
           </>
         }
       >
@@ -48,12 +45,8 @@ export function GuestHome() {
         lead={text("guest.lead")}
         actions={
           <>
-            <a class="button primary" href={startHref("vote")}>
-              {text("vote.start")}
-            </a>
-            <a class="button" href="/spaces">
-              {text("find-space")}
-            </a>
+            <ButtonLink kind="primary" label={text("vote.start")} href={startHref("vote")} />
+            <ButtonLink label={text("find-space")} href="/spaces" />
           </>
         }
       >

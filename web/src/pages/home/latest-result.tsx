@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Avatar } from "../../components/picture/avatar";
-import { Icon } from "../../components/picture/icon";
 import { ProgressBar } from "../../components/picture/progress-bar";
 import { StateBadge } from "../../components/text/badge";
 import { choiceName } from "../../i18n/choice-name";
@@ -65,10 +65,7 @@ function FirstResult({ space, votes: [vote, ...older], fallback }: Props) {
       <ScoreBars scores={scores.map(({ score }) => score)} total={cast.weight} scale={space} />
       <p class="hero-check">
         <span>{text("recount")}</span>
-        <a class="button small" href={`/p/${vote.id}/check`}>
-          <Icon name="search" />
-          {text("check")}
-        </a>
+        <ButtonLink kind="small" icon="search" label={text("check")} href={`/p/${vote.id}/check`} />
       </p>
     </div>
   );

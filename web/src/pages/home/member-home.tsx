@@ -1,5 +1,6 @@
 import { useGet, usePages } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { lazy } from "../../components/loading/lazy";
@@ -77,19 +78,13 @@ function NothingPending() {
   return spaces.data?.items.length === 0 ? (
     <EmptyState icon="people" title={text("no-space")}>
       <p class="row">
-        <a class="button primary" href="/spaces/new">
-          {text("found-space")}
-        </a>
-        <a class="button" href="/spaces">
-          {text("find-space")}
-        </a>
+        <ButtonLink kind="primary" label={text("found-space")} href="/spaces/new" />
+        <ButtonLink label={text("find-space")} href="/spaces" />
       </p>
     </EmptyState>
   ) : (
     <EmptyState icon="vote" title={text("none-pending")}>
-      <a class="button" href="/spaces">
-        {text("my-spaces")}
-      </a>
+      <ButtonLink label={text("my-spaces")} href="/spaces" />
     </EmptyState>
   );
 }

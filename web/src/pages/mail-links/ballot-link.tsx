@@ -3,7 +3,7 @@ import { openBallotLink } from "../../api/account/ballot-link";
 import { account, linkAccess } from "../../api/account/session";
 import { Problem } from "../../api/problem";
 import type { Schemas } from "../../api/types";
-
+import { ButtonLink } from "../../components/form/button";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { navigate, type PageProps } from "../../shell/router";
@@ -19,9 +19,7 @@ export default function BallotLinkPage({ params: { id = "" } }: PageProps) {
   if (token === "") {
     return (
       <Page title={text("unknown")} lead={text("unknown.lead")} narrow>
-        <a class="button primary" href={`/p/${id}#vote`}>
-          {text("ballot.proposal")}
-        </a>
+        <ButtonLink kind="primary" label={text("ballot.proposal")} href={`/p/${id}#vote`} />
       </Page>
     );
   }

@@ -6,6 +6,7 @@ import { signInByLink } from "../../api/account/sign-in";
 import { api } from "../../api/client";
 import { Problem } from "../../api/problem";
 import { ActionButton } from "../../components/form/action-button";
+import { Button } from "../../components/form/button";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { toast } from "../../components/overlay/toast";
@@ -82,9 +83,7 @@ export function InvitationLink({ link, token }: LinkProps) {
               <ActionButton kind="primary" onPress={joinAsMe}>
                 {text("join.as", { name: user.displayName })}
               </ActionButton>
-              <button type="button" class="button" onClick={() => setWantsNewAccount(true)}>
-                {text("join.new")}
-              </button>
+              <Button label={text("join.new")} onClick={() => setWantsNewAccount(true)} />
             </p>
           </>
         ) : (

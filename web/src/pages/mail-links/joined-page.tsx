@@ -3,6 +3,7 @@ import { NewcomerPrompt } from "../../account/newcomer-prompt";
 import { account } from "../../api/account/session";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Skeleton } from "../../components/loading/skeleton";
 import { toast } from "../../components/overlay/toast";
 import { Page } from "../../components/page/page";
@@ -64,9 +65,7 @@ function NextStep({ link }: { link: Schemas["Link"] }) {
     <div class="stack">
       <p>{text("joined.next")}</p>
       <p class="row">
-        <a class="button primary" href={`/s/${slug}`}>
-          {text("joined.space", { space })}
-        </a>
+        <ButtonLink kind="primary" label={text("joined.space", { space })} href={`/s/${slug}`} />
       </p>
       <NewcomerPrompt />
     </div>

@@ -2,6 +2,7 @@
 import { account } from "../../api/account/session";
 import { Problem } from "../../api/problem";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { ErrorNotice } from "../../components/loading/error-notice";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Page } from "../../components/page/page";
@@ -61,9 +62,7 @@ export function NextStepLinks() {
   return (
     <p class="row">
       {isGuest && <SignInLink />}
-      <a class={isGuest ? "button" : "button primary"} href="/">
-        {text("home")}
-      </a>
+      <ButtonLink kind={isGuest ? "" : "primary"} label={text("home")} href="/" />
     </p>
   );
 }

@@ -6,6 +6,7 @@ import { type OpenedMeetingLink, openMeetingLink } from "../../api/account/meeti
 import { account, type LinkAccess, linkAccess } from "../../api/account/session";
 import { Problem } from "../../api/problem";
 import type { Schemas } from "../../api/types";
+import { Button, ButtonLink } from "../../components/form/button";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { useStore } from "../../store";
@@ -93,12 +94,8 @@ function EndedLink() {
   return (
     <Page title={text("meeting.ended")} lead={text("meeting.ended.lead")} narrow>
       <p class="row">
-        <button type="button" class="button primary" onClick={forgetLinkToken}>
-          {text("code.open")}
-        </button>
-        <a class="button" href="/code">
-          {text("code")}
-        </a>
+        <Button kind="primary" label={text("code.open")} onClick={forgetLinkToken} />
+        <ButtonLink label={text("code")} href="/code" />
       </p>
     </Page>
   );

@@ -1,5 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { fieldProblem } from "../../api/problem";
+import { ButtonLink } from "../../components/form/button";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Page } from "../../components/page/page";
@@ -30,11 +31,7 @@ export default function TrusteeLinkPage() {
   const [returnPath] = kept("asked-at");
   return isKept ? (
     <Page key="kept" title={text("link")} lead={text("link.lead")} narrow>
-      {returnPath && (
-        <a class="button primary" href={returnPath}>
-          {text("link.go-on")}
-        </a>
-      )}
+      {returnPath && <ButtonLink kind="primary" label={text("link.go-on")} href={returnPath} />}
     </Page>
   ) : (
     <Page title={text("link.ask")} lead={text("link.ask.lead")} narrow>

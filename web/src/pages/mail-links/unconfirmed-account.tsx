@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { account } from "../../api/account/session";
 import { type SecondStep, signIn } from "../../api/account/sign-in";
+import { Button } from "../../components/form/button";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { messages } from "../../i18n/messages";
@@ -31,11 +32,7 @@ export function UnconfirmedAccount({ address, handle, onJoin, onReject }: Props)
     const next = isSignedIn ? null : await signIn(address, password);
     return next === null ? onJoin() : setStep(next);
   };
-  const reject = (
-    <button type="button" class="button" onClick={onReject}>
-      {text("join.not-mine")}
-    </button>
-  );
+  const reject = <Button label={text("join.not-mine")} onClick={onReject} />;
   return (
     <Form action={text("join.do")} onSubmit={join} secondaryAction={!isSignedIn && reject}>
       <p>{text.with("join.unconfirmed", { handle: <bdi>@{handle}</bdi> })}</p>

@@ -3,6 +3,7 @@ import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
 import { ClosedLink, LoadingLink } from "./link-states";
@@ -37,9 +38,7 @@ export default function UnsubscribePage() {
       isNextStep
     >
       <p class="row">
-        <a class="button primary" href="/">
-          {text("home")}
-        </a>
+        <ButtonLink kind="primary" label={text("home")} href="/" />
         {settings}
       </p>
     </Page>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { TextArea } from "../../components/form/field";
 import type { FormValues } from "../../components/form/form";
 import { FormButton } from "../../components/form/form-button";
@@ -66,9 +67,12 @@ export function AccountRow({ account: loaded }: { account: Schemas["PlatformAcco
               {text("restore")}
             </ActionButton>
           )}
-          <a class="button small" href={`/operator/audit-log?userId=${id}`} aria-label={text("history.of", { name })}>
-            {text("history")}
-          </a>
+          <ButtonLink
+            kind="small"
+            label={text("history")}
+            href={`/operator/audit-log?userId=${id}`}
+            aria-label={text("history.of", { name })}
+          />
         </RowActions>
       }
     />

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { usePerson, usePlatformSpace } from "../../api/lookups";
 import { useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Options } from "../../components/form/field";
 import { EmptyState } from "../../components/list/empty-state";
 import { FilterSelect } from "../../components/list/filter-select";
@@ -51,11 +52,7 @@ function AuditEntryList({ about }: { about: { userId: string | undefined; spaceI
           {text("log.until")}
           <input type="date" value={day} onChange={(event) => setDay(event.currentTarget.value)} />
         </label>
-        {isFiltered && (
-          <a class="button" href="/operator/audit-log">
-            {text("log.everything")}
-          </a>
-        )}
+        {isFiltered && <ButtonLink label={text("log.everything")} href="/operator/audit-log" />}
       </div>
       <PagedList of={entries} empty={<EmptyState icon="search" title={text("log.none")} />}>
         {(entry) => <AuditEntryCard entry={entry} />}

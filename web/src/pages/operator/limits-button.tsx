@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { Button } from "../../components/form/button";
 import { Field } from "../../components/form/field";
 import { Form, type FormValues } from "../../components/form/form";
 import { Await } from "../../components/loading/await";
@@ -18,9 +19,12 @@ export function LimitsButton({ spaceId, name }: { spaceId: string; name: string 
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" class="button small" aria-label={text("limits.of", { name })} onClick={() => setOpen(true)}>
-        {text("limits")}
-      </button>
+      <Button
+        kind="small"
+        label={text("limits")}
+        aria-label={text("limits.of", { name })}
+        onClick={() => setOpen(true)}
+      />
       {isOpen && (
         <Dialog title={text("limits.of", { name })} onClose={() => setOpen(false)}>
           <LimitsForm spaceId={spaceId} onDone={() => setOpen(false)} />

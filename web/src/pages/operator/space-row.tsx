@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { TextArea } from "../../components/form/field";
 import type { FormValues } from "../../components/form/form";
 import { FormButton } from "../../components/form/form-button";
@@ -71,13 +72,12 @@ export function SpaceRow({ space: loaded, reload }: { space: Schemas["PlatformSp
               </FormButton>
             )}
             <LimitsButton spaceId={id} name={name} />
-            <a
-              class="button small"
+            <ButtonLink
+              kind="small"
+              label={text("history")}
               href={`/operator/audit-log?spaceId=${id}`}
               aria-label={text("history.of", { name })}
-            >
-              {text("history")}
-            </a>
+            />
           </RowActions>
         </>
       }

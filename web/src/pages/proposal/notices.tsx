@@ -1,4 +1,5 @@
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Notice } from "../../components/page/notice";
 import { PersonName } from "../../connected/person";
 import { messages } from "../../i18n/messages";
@@ -46,11 +47,7 @@ export function ProposalNotices({ proposal, kind, canPropose }: VoteProps & { ca
   );
 }
 
-const link = (href: string, label: string) => (
-  <a class="button small" href={href}>
-    {label}
-  </a>
-);
+const link = (href: string, label: string) => <ButtonLink kind="small" label={label} href={href} />;
 
 /** Says who stopped the proposal and why. A correction ends the reason with a link, which becomes a button. */
 function StoppedNotice({ message, stop }: { message: Parameters<typeof text>[0]; stop: Schemas["Cancellation"] }) {

@@ -2,6 +2,7 @@ import { api } from "../../api/client";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { Section } from "../../components/page/page";
 import { ProgressBar } from "../../components/picture/progress-bar";
 import { PersonById } from "../../connected/person";
@@ -74,11 +75,7 @@ function SignButton({ id, minRole, context, hasSigned, onChange }: SignProps) {
     );
   }
   if (context.id === null) {
-    return (
-      <a class="button" href="#sign-in">
-        {text("sign.guest")}
-      </a>
-    );
+    return <ButtonLink label={text("sign.guest")} href="#sign-in" />;
   }
   if (context.isAuthor) {
     return <p class="quiet">{text("sign.own")}</p>;

@@ -1,4 +1,5 @@
 import { account } from "../../api/account/session";
+import { ButtonLink } from "../../components/form/button";
 import { Page } from "../../components/page/page";
 import { SignInLink } from "../../components/page/sign-in-link";
 import { messages } from "../../i18n/messages";
@@ -13,9 +14,7 @@ export default function NotFoundPage() {
     <Page title={text("title")} lead={text("lead")} narrow>
       <p class="row">
         {isGuest && <SignInLink />}
-        <a class="button" href="/">
-          {text("home")}
-        </a>
+        <ButtonLink label={text("home")} href="/" />
       </p>
     </Page>
   );

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { useGet, useList } from "../../api/queries";
 import { ActionButton } from "../../components/form/action-button";
+import { Button } from "../../components/form/button";
 import { Options } from "../../components/form/field";
 import { FilterSelect } from "../../components/list/filter-select";
 import { PagedList } from "../../components/list/paged-list";
@@ -68,9 +69,7 @@ function InvitationSections({ managed }: { managed: ManagedSpace }) {
               <Notice
                 tone="danger"
                 remedy={
-                  <button type="button" class="button small" onClick={() => setState("UNDELIVERED")}>
-                    {text("undelivered.show")}
-                  </button>
+                  <Button kind="small" label={text("undelivered.show")} onClick={() => setState("UNDELIVERED")} />
                 }
               >
                 {text("undelivered", { number: undelivered })}

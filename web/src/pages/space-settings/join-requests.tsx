@@ -3,6 +3,7 @@ import { api } from "../../api/client";
 import { useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { PeopleTable, PersonRow, WideRow } from "../../components/list/people-table";
@@ -38,9 +39,7 @@ function JoinRequestList({ managed: { space } }: { managed: ManagedSpace }) {
         <EmptyState icon="people" title={text("requests.none")}>
           {!space.token && (
             <p class="row">
-              <a class="button" href={`/s/${space.slug}/settings/about`}>
-                {text("requests.joining")}
-              </a>
+              <ButtonLink label={text("requests.joining")} href={`/s/${space.slug}/settings/about`} />
             </p>
           )}
         </EmptyState>

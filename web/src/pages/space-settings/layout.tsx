@@ -1,6 +1,7 @@
 // The layout of a space's settings pages: breadcrumbs, navigation, and the check of the user's role.
 import type { ComponentChildren } from "preact";
 import { RequireSignIn } from "../../account/require-sign-in";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -104,9 +105,7 @@ function AccessDenied({ managed: { space, role } }: { managed: ManagedSpace }) {
     <EmptyState icon="people" title={text("refused")}>
       <p class="quiet">{role ? text("refused.role", { role: roleText(role) }) : text("refused.stranger")}</p>
       <p class="row">
-        <a class="button" href={`/s/${space.slug}`}>
-          {text("to-space")}
-        </a>
+        <ButtonLink label={text("to-space")} href={`/s/${space.slug}`} />
       </p>
     </EmptyState>
   );

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { useList } from "../../api/queries";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { PeopleTable } from "../../components/list/people-table";
@@ -59,9 +60,7 @@ function MemberList({ managed }: { managed: ManagedSpace }) {
         empty={
           <EmptyState icon="search" title={text("none-found")}>
             {!managed.space.token && (
-              <a class="button" href={`/s/${managed.space.slug}/settings/invitations`}>
-                {text("invite")}
-              </a>
+              <ButtonLink label={text("invite")} href={`/s/${managed.space.slug}/settings/invitations`} />
             )}
           </EmptyState>
         }

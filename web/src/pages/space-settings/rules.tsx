@@ -3,6 +3,7 @@ import { api } from "../../api/client";
 import { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { UndoNotice } from "../../components/list/undo-notice";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -64,11 +65,7 @@ function RulesEditor({ managed: { space } }: { managed: ManagedSpace }) {
           <>
             <Notice
               icon="vote"
-              remedy={
-                <a class="button small" href={`/write?space=${space.slug}`}>
-                  {text("write")}
-                </a>
-              }
+              remedy={<ButtonLink kind="small" label={text("write")} href={`/write?space=${space.slug}`} />}
             >
               {text("only-by-proposal")}
             </Notice>

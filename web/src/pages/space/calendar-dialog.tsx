@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 import { ActionButton } from "../../components/form/action-button";
+import { ButtonLink } from "../../components/form/button";
 import { Dialog } from "../../components/overlay/dialog";
 import { CopyButton } from "../../components/text/copy-button";
 import { messages } from "../../i18n/messages";
@@ -36,9 +37,11 @@ export function CalendarDialog({ space, onClose }: { space: Schemas["Space"]; on
 /** Some calendar apps fetch `webcal:` over plain HTTP, so a secret URL is offered for copying first. */
 function Subscription({ path, isSecret }: { path: string; isSecret: boolean }) {
   const link = (
-    <a class={isSecret ? "button" : "button primary"} href={`webcal://${location.host}${path}`}>
-      {text("calendar.open")}
-    </a>
+    <ButtonLink
+      kind={isSecret ? "" : "primary"}
+      label={text("calendar.open")}
+      href={`webcal://${location.host}${path}`}
+    />
   );
   const address = (
     <div class="stack">

@@ -1,5 +1,6 @@
 // The buttons for members in a space's header: write a proposal, delegate, leave.
 import { api } from "../../api/client";
+import { ButtonLink } from "../../components/form/button";
 import { confirm } from "../../components/overlay/dialog";
 import { Menu } from "../../components/overlay/menu";
 import { toast } from "../../components/overlay/toast";
@@ -21,9 +22,7 @@ export function MemberActions({ context, reload }: { context: SpaceContext; relo
   return (
     <>
       {canPropose(context) ? (
-        <a class="button primary" href={`/write?space=${space.slug}`}>
-          {text("write")}
-        </a>
+        <ButtonLink kind="primary" label={text("write")} href={`/write?space=${space.slug}`} />
       ) : (
         !space.closed && <a href={`/s/${space.slug}/rules`}>{text("write.not")}</a>
       )}

@@ -1,6 +1,7 @@
 import { useRef, useState } from "preact/hooks";
 import { useGet, useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { Button, ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { SearchField } from "../../components/list/search-field";
@@ -131,9 +132,7 @@ function MoreMenu({ space, topics, onTopic }: MoreMenuProps) {
 function NothingFound({ onReset }: { onReset(): void }) {
   return (
     <EmptyState icon="search" title={text("nothing-found")}>
-      <button type="button" class="button" onClick={onReset}>
-        {text("show-all")}
-      </button>
+      <Button label={text("show-all")} onClick={onReset} />
     </EmptyState>
   );
 }
@@ -143,11 +142,7 @@ function NoProposals({ context }: { context: SpaceContext }) {
   const isOwner = context.member?.role === "OWNER";
   return (
     <EmptyState icon="vote" title={text("no-proposals")}>
-      {isOwner && (
-        <a class="button" href={`/s/${context.space.slug}/begin`}>
-          {text("invite")}
-        </a>
-      )}
+      {isOwner && <ButtonLink label={text("invite")} href={`/s/${context.space.slug}/begin`} />}
     </EmptyState>
   );
 }

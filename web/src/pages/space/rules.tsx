@@ -1,6 +1,7 @@
 import { usePerson } from "../../api/lookups";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
@@ -36,11 +37,7 @@ function EarlierVersion({ context, version }: { context: SpaceContext; version: 
     <>
       <Notice
         icon="clock"
-        remedy={
-          <a class="button small" href={`/s/${context.space.slug}/rules`}>
-            {text("current")}
-          </a>
-        }
+        remedy={<ButtonLink kind="small" label={text("current")} href={`/s/${context.space.slug}/rules`} />}
       >
         {text("old")}
       </Notice>

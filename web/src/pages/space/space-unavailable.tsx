@@ -2,6 +2,7 @@
 
 import { account } from "../../api/account/session";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { ErrorNotice } from "../../components/loading/error-notice";
 import { Page } from "../../components/page/page";
 import { SignInPrompt } from "../../components/page/sign-in-prompt";
@@ -44,9 +45,7 @@ export function SpaceUnavailable({ problem, invitation, reload }: Props) {
   return (
     <Page title={text("missing")} lead={text("missing.member")} narrow>
       <p class="row">
-        <a class="button" href="/spaces">
-          {text("all-spaces")}
-        </a>
+        <ButtonLink label={text("all-spaces")} href="/spaces" />
       </p>
     </Page>
   );

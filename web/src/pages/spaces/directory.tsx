@@ -2,6 +2,7 @@ import { useEffect } from "preact/hooks";
 import { account } from "../../api/account/session";
 import { useGet, useList } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { PagedList } from "../../components/list/paged-list";
 import { SearchField } from "../../components/list/search-field";
@@ -33,11 +34,7 @@ export default function SpaceDirectoryPage({ query }: PageProps) {
     <Page
       title={text("title")}
       lead={user === null && <a href="#sign-in">{text("guest")}</a>}
-      actions={
-        <a class="button primary" href="/spaces/new">
-          {text("found")}
-        </a>
-      }
+      actions={<ButtonLink kind="primary" label={text("found")} href="/spaces/new" />}
     >
       <SearchField
         label={text("search")}

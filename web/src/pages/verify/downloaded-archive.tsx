@@ -2,11 +2,11 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Problem } from "../../api/problem";
 import { saveFile } from "../../components/file/save-file";
+import { Button } from "../../components/form/button";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
 import { Section } from "../../components/page/page";
-import { Icon } from "../../components/picture/icon";
 import { canHash } from "../../crypto/sha256";
 import { messages } from "../../i18n/messages";
 import { ArchiveCheck, type ArchiveCheckProps } from "./archive-check";
@@ -52,10 +52,7 @@ export function DownloadedArchive({ id, isMeeting, download, missing, children, 
           )}
           <Section title={text("archive")}>
             <p class="row">
-              <button type="button" class="button" onClick={() => saveFile(archive)}>
-                <Icon name="download" />
-                {text("archive.save")}
-              </button>
+              <Button icon="download" label={text("archive.save")} onClick={() => saveFile(archive)} />
             </p>
           </Section>
           <VerifierDownloads after={checked} />

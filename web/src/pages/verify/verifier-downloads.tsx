@@ -1,5 +1,5 @@
+import { ButtonLink } from "../../components/form/button";
 import { Section } from "../../components/page/page";
-import { Icon } from "../../components/picture/icon";
 import { messages } from "../../i18n/messages";
 import type { CheckedArchive } from "./check-archive";
 
@@ -13,10 +13,13 @@ export function VerifierDownloads({ after }: { after: CheckedArchive | null }) {
         <p>{text("tools.hint")}</p>
         <div class="row">
           {(["html", "jar"] as const).map((kind) => (
-            <a key={kind} class="button" href={`/downloads/dao-verify.${kind}`} download={`dao-verify.${kind}`}>
-              <Icon name="download" />
-              {text(`tools.${kind}`)}
-            </a>
+            <ButtonLink
+              key={kind}
+              icon="download"
+              label={text(`tools.${kind}`)}
+              href={`/downloads/dao-verify.${kind}`}
+              download={`dao-verify.${kind}`}
+            />
           ))}
         </div>
         <code class="hash" dir="ltr">{`java -jar dao-verify.jar "archive-….zip" --log ${location.origin}`}</code>

@@ -5,6 +5,7 @@ import type { Problem } from "../../api/problem";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
 import { useIdempotencyKey } from "../../api/use-idempotency-key";
+import { Button } from "../../components/form/button";
 import { FoldedFields } from "../../components/form/folded-fields";
 import { Form } from "../../components/form/form";
 import { ignoreEnter } from "../../components/form/ignore-enter";
@@ -140,11 +141,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
   const fields = { values, settings, change };
   const otherButtons = (
     <>
-      {canPublish && !corrects && (
-        <button type="submit" class="button" value="save">
-          {text("save")}
-        </button>
-      )}
+      {canPublish && !corrects && <Button type="submit" label={text("save")} value="save" />}
       {session.proposal && <DiscardButton onDiscard={() => session.discard().then(clearLocalDraft)} />}
     </>
   );
@@ -162,9 +159,7 @@ export default function DraftForm({ space, member, settings, saved, source, corr
             <FoldedFields title={text("more")}>
               <MoreFields {...fields} rules={rules} size={size} voters={voters} scale={space} />
               {mayAddActions && values.actions.length < MAX_ACTIONS && (
-                <button type="button" class="button small" onClick={() => setAdding(true)}>
-                  {text("actions.new")}
-                </button>
+                <Button kind="small" label={text("actions.new")} onClick={() => setAdding(true)} />
               )}
             </FoldedFields>
             <PublishFacts

@@ -1,5 +1,6 @@
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
 import { Notice } from "../../components/page/notice";
@@ -50,13 +51,7 @@ export function NewProposal({ member, canChange, query }: Props) {
           const reason = publishBlocker(member, rules, others ?? []);
           if (reason) {
             return (
-              <Notice
-                remedy={
-                  <a class="button small" href={`/s/${space.slug}`}>
-                    {text("not.space")}
-                  </a>
-                }
-              >
+              <Notice remedy={<ButtonLink kind="small" label={text("not.space")} href={`/s/${space.slug}`} />}>
                 {reason}
               </Notice>
             );

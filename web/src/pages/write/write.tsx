@@ -1,6 +1,7 @@
 import { RequireSignIn } from "../../account/require-sign-in";
 import { useGet } from "../../api/queries";
 import type { Schemas } from "../../api/types";
+import { ButtonLink } from "../../components/form/button";
 import { EmptyState } from "../../components/list/empty-state";
 import { Await } from "../../components/loading/await";
 import { Skeleton } from "../../components/loading/skeleton";
@@ -72,12 +73,8 @@ function NoSpaces() {
   return (
     <EmptyState icon="people" title={text("nowhere")}>
       <p class="row">
-        <a class="button primary" href="/spaces">
-          {text("nowhere.find")}
-        </a>
-        <a class="button" href="/spaces/new">
-          {text("nowhere.found")}
-        </a>
+        <ButtonLink kind="primary" label={text("nowhere.find")} href="/spaces" />
+        <ButtonLink label={text("nowhere.found")} href="/spaces/new" />
       </p>
     </EmptyState>
   );

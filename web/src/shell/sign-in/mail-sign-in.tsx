@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { type SecondStep, signInByCode } from "../../api/account/sign-in";
 import { api } from "../../api/client";
 import { ActionButton } from "../../components/form/action-button";
+import { Button } from "../../components/form/button";
 import { EmailField, Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { toast } from "../../components/overlay/toast";
@@ -87,9 +88,7 @@ export default function MailSignIn({ address = "", otherWays, onDone }: Props) {
             <p>{text("mail.missing")}</p>
             <p class="row">
               <ActionButton onPress={resendMail}>{text("mail.again")}</ActionButton>
-              <button type="button" class="button" onClick={() => setSentTo(null)}>
-                {text("mail.back")}
-              </button>
+              <Button label={text("mail.back")} onClick={() => setSentTo(null)} />
             </p>
           </>
         )}

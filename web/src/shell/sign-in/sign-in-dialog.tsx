@@ -4,6 +4,7 @@ import { account } from "../../api/account/session";
 import { type SecondStep, signIn, signInByPasskey, startPasskeyAutofill } from "../../api/account/sign-in";
 import { hasPasskeys } from "../../api/account/webauthn";
 import { useGet } from "../../api/queries";
+import { Button } from "../../components/form/button";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Dialog } from "../../components/overlay/dialog";
@@ -46,11 +47,7 @@ export default function SignInDialog({ onClose }: { onClose(): void }) {
   };
   const otherWays = (
     <OtherWays offers={offers}>
-      {hasMail && (
-        <button type="button" class="button" onClick={() => setWantsPassword(byMail)}>
-          {text(byMail ? "by-password" : "by-mail")}
-        </button>
-      )}
+      {hasMail && <Button label={text(byMail ? "by-password" : "by-mail")} onClick={() => setWantsPassword(byMail)} />}
     </OtherWays>
   );
   return (

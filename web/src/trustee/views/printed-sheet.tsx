@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { account } from "../../api/account/session";
 import { formatFingerprint } from "../../audit/log/note";
 import { saveFile } from "../../components/file/save-file";
-import { Icon } from "../../components/picture/icon";
+import { Button } from "../../components/form/button";
 import { QrCode } from "../../components/picture/qr-code";
 import { formatDate } from "../../i18n/dates";
 import { messages } from "../../i18n/messages";
@@ -61,13 +61,8 @@ export function PrintedSheet({ spaceName, code, children }: Props) {
         ))}
       </div>
       <div class="row">
-        <button type="button" class="button" onClick={() => print()}>
-          {text("sheet.print")}
-        </button>
-        <button type="button" class="button" onClick={save}>
-          <Icon name="download" />
-          {text("sheet.save")}
-        </button>
+        <Button label={text("sheet.print")} onClick={() => print()} />
+        <Button icon="download" label={text("sheet.save")} onClick={save} />
         {children}
       </div>
     </div>

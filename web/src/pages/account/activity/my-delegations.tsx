@@ -1,6 +1,7 @@
 // The page that lists the user's delegations in each of their spaces.
 import { useGet, useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
 import { Await } from "../../../components/loading/await";
@@ -59,9 +60,7 @@ function NoSpaces() {
   return (
     <EmptyState icon="people" title={text("no-spaces")}>
       <p>
-        <a class="button" href="/spaces">
-          {text("no-spaces.find")}
-        </a>
+        <ButtonLink label={text("no-spaces.find")} href="/spaces" />
       </p>
     </EmptyState>
   );

@@ -1,5 +1,6 @@
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
 import { SpaceLabel } from "../../../connected/space-label";
@@ -34,9 +35,7 @@ function NothingWritten() {
   return (
     <EmptyState icon="plus" title={text("no-written")}>
       <p>
-        <a class="button" href="/write">
-          {text("no-written.go")}
-        </a>
+        <ButtonLink label={text("no-written.go")} href="/write" />
       </p>
     </EmptyState>
   );

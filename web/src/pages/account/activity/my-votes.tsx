@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
 import { lazy } from "../../../components/loading/lazy";
@@ -68,9 +69,7 @@ function NoVotes() {
   return (
     <EmptyState icon="vote" title={text("no-votes")}>
       <p>
-        <a class="button" href="/">
-          {text("no-votes.go")}
-        </a>
+        <ButtonLink label={text("no-votes.go")} href="/" />
       </p>
     </EmptyState>
   );

@@ -3,6 +3,7 @@ import { markRead } from "../../../api/notifications";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { ButtonLink } from "../../../components/form/button";
 import { EmptyState } from "../../../components/list/empty-state";
 import { PagedList } from "../../../components/list/paged-list";
 import { Page } from "../../../components/page/page";
@@ -32,9 +33,7 @@ function Inbox({ onlyUnread }: { onlyUnread: boolean }) {
               {text("read-all")}
             </ActionButton>
           )}
-          <a class="button" href="/notifications/settings">
-            {text("settings")}
-          </a>
+          <ButtonLink label={text("settings")} href="/notifications/settings" />
         </div>
       }
     >

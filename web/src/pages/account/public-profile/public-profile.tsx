@@ -1,6 +1,7 @@
 import { account } from "../../../api/account/session";
 import { useGet, useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { PagedList } from "../../../components/list/paged-list";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -60,13 +61,7 @@ function Profile({ person, space }: { person: Schemas["PublicAccount"]; space: s
           {person.status !== "ACTIVE" && <Badge>{text(`status.${person.status}`)}</Badge>}
         </span>
       }
-      actions={
-        isMe && (
-          <a class="button" href="/me/settings">
-            {text("edit")}
-          </a>
-        )
-      }
+      actions={isMe && <ButtonLink label={text("edit")} href="/me/settings" />}
       narrow
     >
       {space ? (

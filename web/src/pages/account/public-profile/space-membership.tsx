@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useMembership } from "../../../api/membership";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
 import { formatDate } from "../../../i18n/dates";
@@ -51,9 +52,7 @@ export function SpaceMembership({ person, slug, isMe, children }: Props) {
                 <a href={`/s/${slug}/delegates/${person.id}`}>{text("record")}</a>
               </p>
               {reader.member && !isMe && !space.token && (
-                <a class="button small" href={`/s/${slug}/vote/give?to=${person.id}`}>
-                  {text("let-vote")}
-                </a>
+                <ButtonLink kind="small" label={text("let-vote")} href={`/s/${slug}/vote/give?to=${person.id}`} />
               )}
             </>
           ) : (

@@ -3,6 +3,7 @@ import { api } from "../../../api/client";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { ListItem } from "../../../components/list/list-item";
 import { PagedList } from "../../../components/list/paged-list";
 import { confirm } from "../../../components/overlay/dialog";
@@ -27,9 +28,7 @@ export function ApiTokensSection() {
       <PagedList of={tokens} empty={null}>
         {(token) => <ApiTokenCard token={token} onRevoke={tokens.reload} />}
       </PagedList>
-      <button type="button" class="button" onClick={() => setAdding(true)}>
-        {text("token.add")}
-      </button>
+      <Button label={text("token.add")} onClick={() => setAdding(true)} />
       {isAdding && <NewApiTokenDialog onCreated={tokens.reload} onClose={() => setAdding(false)} />}
     </Section>
   );

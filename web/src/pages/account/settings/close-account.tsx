@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { type Account, endSession } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
+import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { Dialog } from "../../../components/overlay/dialog";
@@ -28,9 +29,7 @@ export function CloseAccountSection({ user }: { user: Account }) {
         </ul>
       </div>
       <p>
-        <button type="button" class="button danger" onClick={() => setDialogOpen(true)}>
-          {text("close.do")}
-        </button>
+        <Button kind="danger" label={text("close.do")} onClick={() => setDialogOpen(true)} />
       </p>
       {isDialogOpen && <ConfirmDialog user={user} onClose={() => setDialogOpen(false)} />}
     </Section>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { CurrentPasswordField } from "../../../account/recent-sign-in";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { ChoiceGroup, Field, Options, Select } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
 import { Dialog } from "../../../components/overlay/dialog";
@@ -65,9 +66,7 @@ function CreatedToken({ token, onClose }: { token: string; onClose(): void }) {
       </code>
       <div class="row">
         <CopyButton value={token} />
-        <button type="button" class="button small" onClick={onClose}>
-          {text("token.done")}
-        </button>
+        <Button kind="small" label={text("token.done")} onClick={onClose} />
       </div>
     </>
   );

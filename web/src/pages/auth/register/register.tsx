@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
+import { ButtonLink } from "../../../components/form/button";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -77,9 +78,7 @@ export default function RegisterPage({ query }: PageProps) {
     </Page>
   ) : (
     <Page title={text("signed-in", { name: user.displayName })} lead={text("signed-in.hint")} narrow>
-      <a class="button primary" href="/">
-        {text("home")}
-      </a>
+      <ButtonLink kind="primary" label={text("home")} href="/" />
     </Page>
   );
 }
@@ -93,12 +92,8 @@ function ClosedInvitation({ problem, reload }: { problem: Error; reload(): void 
     <div class="stack">
       <p>{text("invited.closed")}</p>
       <p class="row">
-        <a class="button primary" href="/register">
-          {text("title")}
-        </a>
-        <a class="button" href="/spaces">
-          {text("find-space")}
-        </a>
+        <ButtonLink kind="primary" label={text("title")} href="/register" />
+        <ButtonLink label={text("find-space")} href="/spaces" />
       </p>
     </div>
   );

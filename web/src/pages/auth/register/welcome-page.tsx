@@ -2,6 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { ErrorNotice } from "../../../components/loading/error-notice";
 import { useOnPageReturn } from "../../../components/loading/use-on-page-return";
 import { Notice } from "../../../components/page/notice";
@@ -38,19 +39,15 @@ export function WelcomePage({ registered, offer, token, next }: Props) {
         <EmailConfirmationNotice {...registered} />
         <p class="row">
           {space && hasJoined ? (
-            <a class="button primary" href={`/s/${space.slug}`}>
-              {text("to-space", { space: space.name })}
-            </a>
+            <ButtonLink kind="primary" label={text("to-space", { space: space.name })} href={`/s/${space.slug}`} />
           ) : (
-            <a class="button primary" href={next ?? "/spaces/new"}>
-              {text(next === null || next.startsWith("/spaces/new?for=") ? "found-space" : "go-on")}
-            </a>
+            <ButtonLink
+              kind="primary"
+              label={text(next === null || next.startsWith("/spaces/new?for=") ? "found-space" : "go-on")}
+              href={next ?? "/spaces/new"}
+            />
           )}
-          {!space && next === null && (
-            <a class="button" href="/spaces">
-              {text("find-space")}
-            </a>
-          )}
+          {!space && next === null && <ButtonLink label={text("find-space")} href="/spaces" />}
         </p>
       </div>
     </Page>

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { usePerson } from "../../../api/lookups";
 import { useGet } from "../../../api/queries";
+import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { usePreviousWhileLoading } from "../../../components/loading/await";
 import { Person } from "../../../components/picture/avatar";
@@ -67,10 +68,11 @@ export function DelegatePicker({ slug, scope, chosen, onChange }: Props) {
           <ul class="offered">
             {offered.slice(0, 6).map(({ id, name }) => (
               <li key={id}>
-                <button type="button" class="button" onClick={() => add(id)}>
-                  <Icon name="plus" />
-                  {name ? <span dir="auto">{name}</span> : <DelegateName id={id} />}
-                </button>
+                <Button
+                  icon="plus"
+                  label={name ? <span dir="auto">{name}</span> : <DelegateName id={id} />}
+                  onClick={() => add(id)}
+                />
               </li>
             ))}
           </ul>

@@ -3,6 +3,7 @@ import { account } from "../../../api/account/session";
 import { usePerson } from "../../../api/lookups";
 import { useSpaceOverview } from "../../../api/space-overview";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -61,11 +62,7 @@ function MemberLinks({ person, slug, canGive }: { person: Schemas["PublicAccount
   const isMe = useStore(account)?.id === person.id;
   return (
     <p class="row">
-      {canGive && !isMe && (
-        <a class="button" href={`/s/${slug}/vote/give?to=${person.id}`}>
-          {text("give")}
-        </a>
-      )}
+      {canGive && !isMe && <ButtonLink label={text("give")} href={`/s/${slug}/vote/give?to=${person.id}`} />}
       <a href={`/u/${person.handle}?space=${slug}`} dir="ltr">
         @{person.handle}
       </a>

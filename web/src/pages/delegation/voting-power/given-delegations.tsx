@@ -1,6 +1,7 @@
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { ButtonLink } from "../../../components/form/button";
 import { ListItem } from "../../../components/list/list-item";
 import { toast } from "../../../components/overlay/toast";
 import { PersonById } from "../../../connected/person";
@@ -43,9 +44,11 @@ function DelegationCard({ space, set, reload }: Omit<Props, "sets"> & { set: Sch
     <ListItem
       actions={
         <>
-          <a class="button small" href={`/s/${space.slug}/vote/give${scopeToQuery(set.scope)}`}>
-            {text("change")}
-          </a>
+          <ButtonLink
+            kind="small"
+            label={text("change")}
+            href={`/s/${space.slug}/vote/give${scopeToQuery(set.scope)}`}
+          />
           <ActionButton kind="small" onPress={revoke}>
             {text("take-back")}
           </ActionButton>

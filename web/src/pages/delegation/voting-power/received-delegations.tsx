@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { usePerson } from "../../../api/lookups";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { Section } from "../../../components/page/page";
 import { messages } from "../../../i18n/messages";
@@ -31,9 +32,7 @@ export function ReceivedDelegations({ space, from }: { space: Schemas["Space"]; 
         ))}
       </PeopleTable>
       {from.length > shown && (
-        <button type="button" class="button more" onClick={() => setShown(shown + 5 * PAGE_SIZE)}>
-          {text("received.more")}
-        </button>
+        <Button kind="more" label={text("received.more")} onClick={() => setShown(shown + 5 * PAGE_SIZE)} />
       )}
     </Section>
   );

@@ -1,6 +1,7 @@
 import { account } from "../../../api/account/session";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
@@ -51,11 +52,7 @@ function VotingPower({ context, member }: { context: SpaceContext; member: Schem
       <div>
         <Section
           title={text("given")}
-          more={
-            <a class="button small" href={`/s/${space.slug}/vote/give`}>
-              {text("give")}
-            </a>
-          }
+          more={<ButtonLink kind="small" label={text("give")} href={`/s/${space.slug}/vote/give`} />}
         >
           <Await of={given} fallback={<Skeleton rows={1} lines={3} />}>
             {({ items }) =>

@@ -1,4 +1,5 @@
 import { useMemo } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { TextArea } from "../../../components/form/field";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
@@ -75,14 +76,12 @@ function UnparsedLines({ of, onTake }: { of: readonly string[]; onTake(line: str
       {[...new Set(of)].map((line) => (
         <li key={line}>
           <bdi>{line}</bdi>
-          <button
-            type="button"
-            class="button small"
+          <Button
+            kind="small"
+            label={text("lines.take")}
             aria-label={`${text("lines.take")}: ${line}`}
             onClick={() => onTake(line)}
-          >
-            {text("lines.take")}
-          </button>
+          />
         </li>
       ))}
     </ul>

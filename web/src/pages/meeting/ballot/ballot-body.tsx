@@ -4,6 +4,7 @@ import type { KeyRefusedError } from "../../../audit/election-key";
 import { BallotFields } from "../../../ballots/ballot-fields";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { hasRightSides } from "../../../ballots/sides";
+import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
@@ -63,11 +64,7 @@ export function BallotBody({ ballot, isLate = false, takesFocus = false }: Props
           )}
         </div>
       )}
-      {stored && (
-        <button type="button" class="button small" onClick={ballot.keep}>
-          {voteText("keep")}
-        </button>
-      )}
+      {stored && <Button kind="small" label={voteText("keep")} onClick={ballot.keep} />}
     </fieldset>
   );
 }

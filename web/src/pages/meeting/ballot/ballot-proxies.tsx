@@ -1,4 +1,6 @@
 // Shows which proxies a ballot includes, and lets the holder vote separately for each giver (represented member).
+
+import { Button } from "../../../components/form/button";
 import { useDraft } from "../../../components/form/drafts";
 import { messages } from "../../../i18n/messages";
 import { formatList } from "../../../i18n/numbers";
@@ -72,14 +74,12 @@ export function BallotProxies({ ballot, member, terms, set, isReview = false }: 
         ) : (
           <div class="row">
             {together.map(({ id, name }) => (
-              <button
+              <Button
                 key={id}
-                type="button"
-                class="button small"
+                kind="small"
+                label={text("giver.open", { name })}
                 onClick={() => setOpened({ ids: [...opened.ids, id] })}
-              >
-                {text("giver.open", { name })}
-              </button>
+              />
             ))}
           </div>
         ))}

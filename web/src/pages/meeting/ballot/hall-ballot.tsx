@@ -1,3 +1,4 @@
+import { Button } from "../../../components/form/button";
 import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { messages } from "../../../i18n/messages";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
@@ -50,11 +51,17 @@ function OpenBallot({ proposal, member, terms, totals }: Props & { proposal: Bal
           <BallotFacts proposal={proposal}>
             <WeightWarning proposal={proposal} member={member} totals={totals} />
           </BallotFacts>
-          <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
-            {count > 1
-              ? meetingText("giver.cast", { count })
-              : text(ballot.stored && forGivers === 0 ? "cast.again" : "cast")}
-          </button>
+          <Button
+            type="submit"
+            kind="primary"
+            label={
+              count > 1
+                ? meetingText("giver.cast", { count })
+                : text(ballot.stored && forGivers === 0 ? "cast.again" : "cast")
+            }
+            disabled={isBusy}
+            aria-busy={isBusy}
+          />
         </>
       )}
     </form>

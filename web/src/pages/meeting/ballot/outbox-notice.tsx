@@ -1,4 +1,5 @@
 import type { Problem } from "../../../api/problem";
+import { Button } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
@@ -41,14 +42,7 @@ export function OutboxNotice({ live: { meeting, floor }, member: { outbox, holds
   return (
     <div class="outbox-notice" role="alert">
       {refused.length > 0 ? (
-        <Notice
-          tone="danger"
-          remedy={
-            <button type="button" class="button small" onClick={dismiss}>
-              {text("ok")}
-            </button>
-          }
-        >
+        <Notice tone="danger" remedy={<Button kind="small" label={text("ok")} onClick={dismiss} />}>
           {refused.map(({ slot, what, why }) => (
             <p key={slot}>
               <strong>{what}</strong> {why}

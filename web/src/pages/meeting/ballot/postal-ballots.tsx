@@ -4,10 +4,10 @@ import { useRef, useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import { introOf } from "../../../ballots/candidates";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
+import { Button } from "../../../components/form/button";
 import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { fillsSeats } from "../../../count/model";
 import { messages } from "../../../i18n/messages";
-
 import { useStore } from "../../../store";
 import type { BallotProposal } from "../../proposal/vote/ballot-spec";
 import { BallotFacts } from "../../proposal/vote/cast/ballot-facts";
@@ -96,14 +96,14 @@ export default function PostalBallots({ votes, member }: PostalBallotsProps) {
       )}
       {set.editable().length > 0 && (
         <div class="row">
-          <button type="submit" class="button primary" disabled={isBusy} aria-busy={isBusy}>
-            {text(isReview ? "postal.send" : "postal.review")}
-          </button>
-          {isReview && (
-            <button type="button" class="button" onClick={() => switchStep(false)}>
-              {voteText("back")}
-            </button>
-          )}
+          <Button
+            type="submit"
+            kind="primary"
+            label={text(isReview ? "postal.send" : "postal.review")}
+            disabled={isBusy}
+            aria-busy={isBusy}
+          />
+          {isReview && <Button label={voteText("back")} onClick={() => switchStep(false)} />}
         </div>
       )}
     </form>

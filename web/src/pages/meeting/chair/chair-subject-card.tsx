@@ -1,3 +1,4 @@
+import { ButtonLink } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
@@ -58,11 +59,7 @@ export function ChairSubjectCard({ live, register, floor, subject, call }: Props
         <Notice>{text("few-online", { least: Number(rules.leastBallots) })}</Notice>
       )}
       {vote?.phase === "TALLYING" && rules.secret && <AwaitedTrustees id={vote.proposalId} register={register} />}
-      {vote?.phase === "PAPER" && (
-        <a class="button" href={`/m/${meeting.id}/sheet`}>
-          {text("to-sheet")}
-        </a>
-      )}
+      {vote?.phase === "PAPER" && <ButtonLink label={text("to-sheet")} href={`/m/${meeting.id}/sheet`} />}
       {vote?.phase !== "CLOSED" && openingControls}
       {!showsOpeningControls && excluded.length > 0 && <Exclusions {...{ register, excluded }} />}
       {voting && !vote && !offices.isChair && <p class="quiet">{text("chair.only")}</p>}

@@ -2,6 +2,7 @@ import "../../chunks/hall";
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button, ButtonLink } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Dialog } from "../../../components/overlay/dialog";
@@ -71,21 +72,15 @@ function Controls({ live, register, floor }: OfficerProps & { floor: Floor }) {
       {/* The row keeps its place, so that a second tap on "Next item" never lands on "Open". */}
       <div class="row">
         {isVoting ? (
-          <button type="button" class="button" disabled>
-            {text("next-item")}
-          </button>
+          <Button label={text("next-item")} disabled />
         ) : next ? (
           <ActionButton kind={nextButtonStyle} onPress={() => call(next.id)}>
             {text(subject?.amendment ? "back-to-item" : "next-item")}
           </ActionButton>
         ) : (
-          <a class={`button ${nextButtonStyle}`} href={`/m/${id}/minutes`}>
-            {text("to-minutes")}
-          </a>
+          <ButtonLink kind={nextButtonStyle} label={text("to-minutes")} href={`/m/${id}/minutes`} />
         )}
-        <button type="button" class="button" onClick={() => setAdding(true)}>
-          {text("add-item")}
-        </button>
+        <Button label={text("add-item")} onClick={() => setAdding(true)} />
       </div>
       <div class="console">
         {subject && <ChairSubjectCard key={subject.item.id} {...{ live, register, floor, subject, call }} />}

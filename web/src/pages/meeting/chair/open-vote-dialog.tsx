@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { Dialog } from "../../../components/overlay/dialog";
 import { RelativeTime, Time } from "../../../components/text/time";
 import { messages } from "../../../i18n/messages";
@@ -54,9 +55,7 @@ export function OpenVoteDialog({ live: { meeting, floor }, warnings, forecast, s
       ))}
       {mayRehearse && <p class="quiet">{text("rehearse.hint")}</p>}
       <div class="row end">
-        <button type="button" class="button" onClick={onClose}>
-          {commonText("cancel")}
-        </button>
+        <Button label={commonText("cancel")} onClick={onClose} />
         {mayRehearse && <ActionButton onPress={rehearse}>{text("rehearse")}</ActionButton>}
         <ActionButton kind={isRepeat ? "primary" : "danger"} onPress={onOpen} errorText={describeFieldErrors}>
           {text(isRepeat ? "open.AGAIN" : "open.anyway")}

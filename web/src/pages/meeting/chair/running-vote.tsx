@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import { useGet } from "../../../api/queries";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Dialog } from "../../../components/overlay/dialog";
@@ -89,9 +90,7 @@ function CloseVoteDialog({ live, vote, rules, paper, close, onClose }: CloseVote
         {offersPaper && ` ${text("doubt.paper")}`}
       </p>
       <div class="row end">
-        <button type="button" class="button" onClick={onClose}>
-          {text("close.wait")}
-        </button>
+        <Button label={text("close.wait")} onClick={onClose} />
         {warnings.includes("no-ballots") && (
           <CancelVoteButton
             kind=""

@@ -1,6 +1,7 @@
 // The layout of a meeting's pages. Loads the meeting, checks access, and shows title, date and officers' tabs.
 import type { ComponentChildren } from "preact";
 import { account, linkAccess } from "../../../api/account/session";
+import { ButtonLink } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -51,11 +52,7 @@ function FrameOfUser({ id, page, narrow = false, spaceName, children }: Props) {
   ) : (
     spaceName && <bdi>{spaceName}</bdi>
   );
-  const toAgenda = (
-    <a class="button small" href={`/m/${id}`}>
-      {text("tab.member")}
-    </a>
-  );
+  const toAgenda = <ButtonLink kind="small" label={text("tab.member")} href={`/m/${id}`} />;
   const content = (live: LiveMeeting) => (
     <SpaceFilesProvider space={live.space}>
       <ConnectionStatus problem={loaded.problem} />

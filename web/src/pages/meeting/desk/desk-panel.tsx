@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { Field, Options } from "../../../components/form/field";
 import { FilterSelect } from "../../../components/list/filter-select";
 import { Await } from "../../../components/loading/await";
@@ -120,11 +121,7 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
         <Notice
           icon="clock"
           remedy={
-            state !== "ENDED" && (
-              <button type="button" class="button small" onClick={() => setHeldAt(null)}>
-                {text("afterwards.stop")}
-              </button>
-            )
+            state !== "ENDED" && <Button kind="small" label={text("afterwards.stop")} onClick={() => setHeldAt(null)} />
           }
         >
           <Field
@@ -189,16 +186,14 @@ function LoadedDesk({ live, register, desk, onChange, onNewMember }: Props) {
         <div class="row">
           {live.offices.isAdmin && !isRehearsal(live.meeting) && <AddGuestButton live={live} onAdded={showNewMember} />}
           {!isPostal && !isBackdated && (
-            <button
-              type="button"
-              class="button small"
+            <Button
+              kind="small"
+              label={text("afterwards")}
               onClick={() => {
                 setHeldAt(shownTime);
                 scrollTo(0, 0);
               }}
-            >
-              {text("afterwards")}
-            </button>
+            />
           )}
         </div>
       )}

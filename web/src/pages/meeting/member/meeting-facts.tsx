@@ -1,6 +1,7 @@
 import { api } from "../../../api/client";
 import { saveFile } from "../../../components/file/save-file";
 import { ActionButton } from "../../../components/form/action-button";
+import { ButtonLink } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { Icon } from "../../../components/picture/icon";
 import { Time } from "../../../components/text/time";
@@ -32,14 +33,8 @@ export function MeetingFacts({ live: { meeting }, state }: { live: LiveMeeting; 
       meeting.origin?.kind !== "REHEARSAL" && (!voter.hasOnlyLink || voter.space?.visibility !== "PRIVATE");
     const records = state === "FINISHED" && (
       <>
-        <a class="button primary" href={`/m/${id}/minutes`}>
-          {text("to-minutes")}
-        </a>
-        {mayCheck && (
-          <a class="button" href={`/verify?meeting=${id}`}>
-            {text("check")}
-          </a>
-        )}
+        <ButtonLink kind="primary" label={text("to-minutes")} href={`/m/${id}/minutes`} />
+        {mayCheck && <ButtonLink label={text("check")} href={`/verify?meeting=${id}`} />}
       </>
     );
     return (

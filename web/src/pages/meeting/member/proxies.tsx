@@ -1,5 +1,6 @@
 import { api } from "../../../api/client";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { useLazyDialog } from "../../../components/overlay/use-lazy-dialog";
 import { messages } from "../../../i18n/messages";
 import type { Floor } from "../core/types";
@@ -37,11 +38,7 @@ export function Proxies({ live: { meeting, scale }, floor, member }: Props) {
           {text("proxy.end")}
         </ActionButton>
       )}
-      {mayGive && (
-        <button type="button" class="button small" onClick={open}>
-          {text("proxy.give")}
-        </button>
-      )}
+      {mayGive && <Button kind="small" label={text("proxy.give")} onClick={open} />}
       {ProxyDialog && <ProxyDialog meeting={meeting} member={member} onClose={close} />}
     </div>
   );

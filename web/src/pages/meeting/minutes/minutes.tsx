@@ -4,6 +4,7 @@ import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { saveFile } from "../../../components/file/save-file";
 import { ActionButton } from "../../../components/form/action-button";
+import { ButtonLink } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
@@ -75,9 +76,7 @@ function Minutes({ live, hasOnlyLink }: Props) {
         <>
           <div class="row">
             <ActionButton onPress={saveArchive}>{text("archive")}</ActionButton>
-            <a class="button" href={`/verify?meeting=${id}`}>
-              {text("archive.check")}
-            </a>
+            <ButtonLink label={text("archive.check")} href={`/verify?meeting=${id}`} />
           </div>
           <AuditorLink spaceId={spaceId} scope={{ meetingId: id }} />
         </>

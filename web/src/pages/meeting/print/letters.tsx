@@ -6,6 +6,7 @@ import { useEffect, useState } from "preact/hooks";
 
 import { useGet } from "../../../api/queries";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { SearchField } from "../../../components/list/search-field";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
@@ -14,10 +15,8 @@ import { usePolling } from "../../../components/loading/use-polling";
 import { Notice } from "../../../components/page/notice";
 import { formatTime } from "../../../i18n/dates";
 import { messages } from "../../../i18n/messages";
-
 import type { PageProps } from "../../../shell/router";
 import { MeetingFrame } from "../core/meeting-frame";
-
 import type { LiveMeeting } from "../core/use-meeting";
 import { type MemberRegister, useRegister } from "../register/use-register";
 import { useSpaceZone } from "../register/use-space-zone";
@@ -67,11 +66,7 @@ function Letters({ live }: { live: LiveMeeting }) {
     }
     return addressees !== null;
   };
-  const again = (
-    <button type="button" class="button small" onClick={() => window.print()}>
-      {text("print.again")}
-    </button>
-  );
+  const again = <Button kind="small" label={text("print.again")} onClick={() => window.print()} />;
   return (
     <>
       <div class="stack screen-only">
@@ -124,9 +119,11 @@ function RecipientChoice({ live, register: { people, search: find }, onEdited, o
           ? text("mailed", { sent: delivery.sent, all: delivery.recipients })
           : text(problem ? "mailed.unknown" : "mailed.soon")}
         {Boolean(delivery?.waiting) && !withWaiting && (
-          <button type="button" class="button small" onClick={() => setWithWaiting(true)}>
-            {text("waiting", { number: delivery?.waiting ?? 0 })}
-          </button>
+          <Button
+            kind="small"
+            label={text("waiting", { number: delivery?.waiting ?? 0 })}
+            onClick={() => setWithWaiting(true)}
+          />
         )}
       </p>
       {unaddressed > 0 && (

@@ -1,5 +1,6 @@
 // The printed member list, with which a meeting can continue if the network fails.
 import "../../chunks/register";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -42,9 +43,7 @@ function PrintedList({ live }: { live: LiveMeeting }) {
       {(rows) => (
         <>
           <p class="row screen-only">
-            <button type="button" class="button primary" onClick={() => window.print()}>
-              {text("print.list")}
-            </button>
+            <Button kind="primary" label={text("print.list")} onClick={() => window.print()} />
             {text(live.meeting.details.paper ? "list.why" : "list.no-paper")}
           </p>
           <section class="paper">

@@ -1,4 +1,5 @@
 import { useRef, useState } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { ignoreEnter } from "../../../components/form/ignore-enter";
 import { Icon } from "../../../components/picture/icon";
@@ -75,12 +76,17 @@ export function PersonPicker({ name, label, register, find, value, multiple = fa
         ) : found?.length === 0 ? (
           <p class="quiet">{text("not-found")}</p>
         ) : (
-          found?.slice(0, MAX_MATCHES).map((person) => (
-            <button key={`found/${person.id}`} type="button" class="button small" onClick={() => choose(person.id)}>
-              <Icon name="plus" />
-              <bdi>{person.name}</bdi>
-            </button>
-          ))
+          found
+            ?.slice(0, MAX_MATCHES)
+            .map((person) => (
+              <Button
+                key={`found/${person.id}`}
+                kind="small"
+                icon="plus"
+                label={<bdi>{person.name}</bdi>}
+                onClick={() => choose(person.id)}
+              />
+            ))
         )}
       </div>
     </div>

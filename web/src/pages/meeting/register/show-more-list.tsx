@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/common.en.json")>("common");
@@ -12,11 +13,7 @@ export function ShowMoreList<T>({ of, children }: { of: readonly T[]; children(i
   return of.length === 0 ? null : (
     <>
       <ul class="roll">{of.slice(0, shown).map(children)}</ul>
-      {of.length > shown && (
-        <button type="button" class="button small" onClick={() => setShown(shown * 2)}>
-          {text("more")}
-        </button>
-      )}
+      {of.length > shown && <Button kind="small" label={text("more")} onClick={() => setShown(shown * 2)} />}
     </>
   );
 }

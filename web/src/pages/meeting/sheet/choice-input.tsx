@@ -1,4 +1,5 @@
 import { BALLOT_KINDS } from "../../../ballots/kinds";
+import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Disclosure } from "../../../components/page/disclosure";
 import type { Choice } from "../../../count/model";
@@ -47,9 +48,5 @@ export function ChoiceInput({ vote, value, onChange }: Props) {
 }
 
 export function Toggle({ label, isOn, onChange }: { label: string; isOn: boolean; onChange(isOn: boolean): void }) {
-  return (
-    <button type="button" class="button small toggle" dir="auto" aria-pressed={isOn} onClick={() => onChange(!isOn)}>
-      {label}
-    </button>
-  );
+  return <Button kind="small toggle" label={label} dir="auto" aria-pressed={isOn} onClick={() => onChange(!isOn)} />;
 }

@@ -1,6 +1,7 @@
 import "../../chunks/ballot";
 import { BallotFields } from "../../../ballots/ballot-fields";
 import type { BallotProps } from "../../../ballots/kinds";
+import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 
 const text = messages<typeof import("../../../i18n/meeting-officers.en.json")>("meeting-officers");
@@ -10,9 +11,7 @@ export default function FullBallot(props: BallotProps) {
   return (
     <>
       <BallotFields {...props} />
-      <button type="button" class="button small" onClick={() => props.onChange(null)}>
-        {text("ballot.remove")}
-      </button>
+      <Button kind="small" label={text("ballot.remove")} onClick={() => props.onChange(null)} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { BALLOT_KINDS } from "../../../ballots/kinds";
+import { Button } from "../../../components/form/button";
 import { Checkbox } from "../../../components/form/checkbox";
 import { Field } from "../../../components/form/field";
 import { Notice } from "../../../components/page/notice";
@@ -106,35 +107,33 @@ export function SheetFields(props: Props) {
       {isInHall && (
         <div class="entry-actions">
           {isUrn ? (
-            <button
-              type="button"
-              class="button small"
+            <Button
+              kind="small"
+              label={text("took-part.all")}
               disabled={!hasVotersLeft}
               onClick={() => change({ voters: listed })}
-            >
-              {text("took-part.all")}
-            </button>
+            />
           ) : (
             hasTicks(vote) &&
             vote.choices.length <= 4 &&
             vote.choices.map((choice, i) => (
-              <button
+              <Button
                 key={choice}
-                type="button"
-                class="button small"
+                kind="small"
+                label={text("all-others", { choice })}
                 disabled={!hasVotersLeft}
                 onClick={() =>
                   onChange(withAllOthers(values, sheet, BALLOT_KINDS[vote.system] === "one" ? i + 1 : [i + 1]))
                 }
-              >
-                {text("all-others", { choice })}
-              </button>
+              />
             ))
           )}
           {participants.length > 1 && (
-            <button type="button" class="button small" onClick={() => change(isUrn ? { voters: [] } : { choices: {} })}>
-              {text("untick")}
-            </button>
+            <Button
+              kind="small"
+              label={text("untick")}
+              onClick={() => change(isUrn ? { voters: [] } : { choices: {} })}
+            />
           )}
         </div>
       )}

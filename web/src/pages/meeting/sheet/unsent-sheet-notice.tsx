@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
+import { Button } from "../../../components/form/button";
 import { readDraft, removeDraft } from "../../../components/form/drafts";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
@@ -23,11 +24,7 @@ export function UnsentSheetNotice({ vote, register }: { vote: PaperVote; registe
     removeDraft(sheetDraftKey(vote.id));
     setTyped(null);
   };
-  const remedy = (
-    <button type="button" class="button small" onClick={discard}>
-      {text("sheet.lost.discard")}
-    </button>
-  );
+  const remedy = <Button kind="small" label={text("sheet.lost.discard")} onClick={discard} />;
   const details = (
     <>
       {typed.isUrn &&

@@ -4,6 +4,7 @@ import { api } from "../../../api/client";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { toast } from "../../../components/overlay/toast";
@@ -106,11 +107,7 @@ function LoadedSheet({ live, register, vote, sheet, onWritten }: LoadedSheetProp
     const sums = problem.fields?.some(({ rule }) => SUM_RULES.includes(rule)) && describeSums(values, sheet, vote);
     return sums ? `${cause} ${sums}` : cause;
   };
-  const button = (label: string, onClick: () => void) => (
-    <button type="button" class="button" onClick={onClick}>
-      {label}
-    </button>
-  );
+  const button = (label: string, onClick: () => void) => <Button label={label} onClick={onClick} />;
 
   if (!sheet.awaited) {
     return <Skeleton rows={1} />;

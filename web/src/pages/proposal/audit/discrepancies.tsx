@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { forgetCheckpoint, rememberedNote } from "../../../audit/log/remembered";
 import type { Findings } from "../../../audit/verify/findings";
 import { saveFile } from "../../../components/file/save-file";
+import { Button } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 
@@ -52,9 +53,7 @@ export function SaveCheckpointButton({ onForgotten }: { onForgotten?(): void }) 
   };
   return (
     <p class="row">
-      <button type="button" class="button" onClick={save}>
-        {text("checkpoint.save")}
-      </button>
+      <Button label={text("checkpoint.save")} onClick={save} />
     </p>
   );
 }

@@ -4,6 +4,7 @@ import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
+import { Button } from "../../../components/form/button";
 import { removeDraft } from "../../../components/form/drafts";
 import { TextArea } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
@@ -92,13 +93,7 @@ export function EditCommentForm({
 }
 
 function cancelButton(onCancel: (() => void) | undefined) {
-  return (
-    onCancel && (
-      <button type="button" class="button" onClick={onCancel}>
-        {text("cancel")}
-      </button>
-    )
-  );
+  return onCancel && <Button label={text("cancel")} onClick={onCancel} />;
 }
 
 /** Rethrows an error. If the user is muted, adds when the mute ends. */

@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { usePerson } from "../../../api/lookups";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { Person } from "../../../components/picture/avatar";
 import { Badge } from "../../../components/text/badge";
 import Markdown from "../../../components/text/markdown";
@@ -68,11 +69,7 @@ export function CommentView({ comment, to, context, canWrite, onReply, onChange 
       {mode === "earlier" && <CommentHistory comment={comment} />}
       {mode !== "edit" && (
         <div class="comment-foot">
-          {canWrite && body !== null && (
-            <button type="button" class="button small" onClick={() => onReply(comment)}>
-              {text("reply")}
-            </button>
-          )}
+          {canWrite && body !== null && <Button kind="small" label={text("reply")} onClick={() => onReply(comment)} />}
           <CommentMenu
             comment={comment}
             author={author}

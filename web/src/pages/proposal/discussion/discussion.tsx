@@ -3,6 +3,7 @@ import { api } from "../../../api/client";
 import { useGet, usePages } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { ButtonLink } from "../../../components/form/button";
 import { FormButton } from "../../../components/form/form-button";
 import { PagedList } from "../../../components/list/paged-list";
 import { Section } from "../../../components/page/page";
@@ -64,9 +65,7 @@ function CommentFormOrHint({ id, context, onSent }: CommentFormOrHintProps) {
   if (context.id === null) {
     return (
       <p>
-        <a class="button" href="#sign-in">
-          {text("guest")}
-        </a>
+        <ButtonLink label={text("guest")} href="#sign-in" />
       </p>
     );
   }

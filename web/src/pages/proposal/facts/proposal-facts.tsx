@@ -1,6 +1,7 @@
 // The rules of a proposal: four facts, the rest folded, and buttons to share, duplicate or stop it.
 
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { CopyButton } from "../../../components/text/copy-button";
 import { Time } from "../../../components/text/time";
@@ -58,15 +59,9 @@ export function ProposalFacts({ proposal, context, quorum, onChange, onWithdrawn
       <div class="row">
         {state !== "DRAFT" && <CopyButton value={`${location.origin}/p/${proposal.id}`} label={text("copy-link")} />}
         {stopActions.includes("withdraw") && !proposal.runoffOf && (
-          <a class="button small" href={`${write}&correct=${proposal.id}`}>
-            {text("correct")}
-          </a>
+          <ButtonLink kind="small" label={text("correct")} href={`${write}&correct=${proposal.id}`} />
         )}
-        {context.canPropose && (
-          <a class="button small" href={`${write}&copy=${proposal.id}`}>
-            {text("copy")}
-          </a>
-        )}
+        {context.canPropose && <ButtonLink kind="small" label={text("copy")} href={`${write}&copy=${proposal.id}`} />}
         {canManage(context.role) && fillsSeats(rules ?? {}) && (state === "PENDING" || state === "ACTIVE") && (
           <WithdrawCandidate proposal={proposal} onWithdrawn={onWithdrawn} />
         )}

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { useList } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { PagedList } from "../../../components/list/paged-list";
 import { Section } from "../../../components/page/page";
 import { Badge } from "../../../components/text/badge";
@@ -43,9 +44,7 @@ export default function VersionHistory({ proposal, zone }: Props) {
         <AllVersions versions={versions} zone={zone} scale={proposal} />
       ) : (
         <p class="more">
-          <button type="button" class="button" onClick={() => setOpen(true)}>
-            {text("open")}
-          </button>
+          <Button label={text("open")} onClick={() => setOpen(true)} />
         </p>
       )}
     </Section>

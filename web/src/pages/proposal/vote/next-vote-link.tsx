@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { knownPending } from "../../../api/my-ballots";
 import { useGet } from "../../../api/queries";
+import { ButtonLink } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 import { useVoter } from "./voter-context";
 
@@ -20,16 +21,14 @@ export function NextVoteLink({ after }: { after: string }) {
   return (
     <p class="row next-vote">
       {next ? (
-        <a class="button primary" href={`/p/${next.proposalId}#vote`}>
-          {data?.nextCursor ? text("next.many") : text("next", { count: pending.length })}
-        </a>
+        <ButtonLink
+          kind="primary"
+          label={data?.nextCursor ? text("next.many") : text("next", { count: pending.length })}
+          href={`/p/${next.proposalId}#vote`}
+        />
       ) : (
         (data ?? problem) !== null &&
-        space?.slug && (
-          <a class="button" href={`/s/${space.slug}`}>
-            {text("next.space", { space: space.name })}
-          </a>
-        )
+        space?.slug && <ButtonLink label={text("next.space", { space: space.name })} href={`/s/${space.slug}`} />
       )}
     </p>
   );

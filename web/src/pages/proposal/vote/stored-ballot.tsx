@@ -8,6 +8,7 @@ import type { Schemas } from "../../../api/types";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { saveFile } from "../../../components/file/save-file";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button, ButtonLink } from "../../../components/form/button";
 import { Disclosure } from "../../../components/page/disclosure";
 import { Icon } from "../../../components/picture/icon";
 import { CopyButton } from "../../../components/text/copy-button";
@@ -93,11 +94,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
           <Icon name="download" />
           {text("save")}
         </ActionButton>
-        {onChange && !isFinal && (
-          <button type="button" class="button small" onClick={onChange}>
-            {text("change")}
-          </button>
-        )}
+        {onChange && !isFinal && <Button kind="small" label={text("change")} onClick={onChange} />}
       </div>
       {onChange && isFinal && <p class="quiet small">{text("final")}</p>}
       <Disclosure title={text("receipt")}>
@@ -108,9 +105,7 @@ export function StoredBallot({ proposal, ballot, isNew = false, onChange, childr
             <p class="row">
               <CopyButton value={receipt.ballotHash} />
               {receipt.castBy !== readerId && (!hasOnlyLink || space?.visibility === "PUBLIC") && (
-                <a class="button small" href={`/p/${proposal.id}/check`}>
-                  {text("receipt.check")}
-                </a>
+                <ButtonLink kind="small" label={text("receipt.check")} href={`/p/${proposal.id}/check`} />
               )}
             </p>
             <p>{text("save-signed.hint")}</p>

@@ -4,6 +4,7 @@ import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";
 import type { Schemas } from "../../../api/types";
 import { hasRightSides } from "../../../ballots/sides";
+import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Notice } from "../../../components/page/notice";
@@ -97,11 +98,7 @@ function VotePhase({ proposal, kind, onQuorum }: PhaseProps) {
       return hasOnlyLink ? (
         <Notice
           icon="clock"
-          remedy={
-            <button type="button" class="button small" onClick={() => location.reload()}>
-              {text("to-result")}
-            </button>
-          }
+          remedy={<Button kind="small" label={text("to-result")} onClick={() => location.reload()} />}
         >
           {text("outcome.NOT_OPEN")}
         </Notice>

@@ -2,6 +2,7 @@
 import { useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
 import { roleText } from "../../../rules/role-names";
@@ -104,9 +105,11 @@ function ChangedPeople({ kind, rows, format = String }: PeopleProps) {
         ))}
       </ul>
       {rows.length > shown && (
-        <button type="button" class="button small" onClick={() => setShown(shown + 10 * PAGE_SIZE)}>
-          {text("more", { number: rows.length - shown })}
-        </button>
+        <Button
+          kind="small"
+          label={text("more", { number: rows.length - shown })}
+          onClick={() => setShown(shown + 10 * PAGE_SIZE)}
+        />
       )}
     </details>
   );

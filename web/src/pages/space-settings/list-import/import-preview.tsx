@@ -1,6 +1,7 @@
 // The preview that all list imports share: questions, the table of rows, and the submit button.
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { useDescribeError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
@@ -52,13 +53,11 @@ export function ImportPreview({ slug, meanings, summary, people, format, submitB
       {hasRows && <RowTable {...table} />}
       {corrections.length > 0 && (
         <p>
-          <button
-            type="button"
-            class="button small"
+          <Button
+            kind="small"
+            label={text("correct.undo")}
             onClick={() => list.answer({ corrections: corrections.slice(0, -1) })}
-          >
-            {text("correct.undo")}
-          </button>
+          />
         </p>
       )}
       <ColumnMapping list={list} meanings={meanings} isOpen={isAnswered && !hasRows} />

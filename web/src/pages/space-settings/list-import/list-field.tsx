@@ -1,5 +1,6 @@
 // The input of a list import: a text area for typing or pasting, or a chosen file.
 import type { ComponentChildren } from "preact";
+import { Button } from "../../../components/form/button";
 import { Field, TextArea } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
 
@@ -49,9 +50,7 @@ export function ListField({ name, label, hint, typed, onType, file, onFile }: Pr
           />
         </label>
         {file ? (
-          <button type="button" class="button small" onClick={() => onFile(null)}>
-            {text("file.remove")}
-          </button>
+          <Button kind="small" label={text("file.remove")} onClick={() => onFile(null)} />
         ) : (
           <span class="quiet small">{text("file.hint")}</span>
         )}

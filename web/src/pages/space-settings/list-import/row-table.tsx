@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { useId } from "../../../components/form/use-id";
 import { messages } from "../../../i18n/messages";
@@ -108,9 +109,11 @@ export function RowTable({ list, weight, details, action }: RowTableProps) {
           </tbody>
         </table>
         {rows.length > shown && (
-          <button type="button" class="button more" onClick={() => setShown(shown + 10 * PAGE_SIZE)}>
-            {text("more", { number: rows.length - shown })}
-          </button>
+          <Button
+            kind="more"
+            label={text("more", { number: rows.length - shown })}
+            onClick={() => setShown(shown + 10 * PAGE_SIZE)}
+          />
         )}
       </section>
     </>
@@ -153,9 +156,7 @@ function CellForm({ row, cell, list }: { row: LeftOutRow; cell: Schemas["ListCel
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         onChange={correct}
       />
-      <button type="submit" class="button small">
-        {text("correct")}
-      </button>
+      <Button type="submit" kind="small" label={text("correct")} />
     </form>
   );
 }

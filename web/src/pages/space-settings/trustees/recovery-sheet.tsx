@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 import { keep, kept } from "../../../trustee/device-store";
 import type { Sheet } from "../../../trustee/sheet";
@@ -29,16 +30,12 @@ export function RecoverySheet({ spaceName, seat, onSheet }: Props) {
       <h3>{text("sheet.check")}</h3>
       <CodeForm action={text("sheet.go-on")} isRight={(typed) => typed === code} onSheet={onSheet} />
       <p class="row">
-        <button type="button" class="button small" onClick={() => setKept(false)}>
-          {text("sheet.again")}
-        </button>
+        <Button kind="small" label={text("sheet.again")} onClick={() => setKept(false)} />
       </p>
     </div>
   ) : (
     <PrintedSheet spaceName={spaceName} code={code}>
-      <button type="button" class="button primary" onClick={() => setKept(true)}>
-        {text("sheet.kept")}
-      </button>
+      <Button kind="primary" label={text("sheet.kept")} onClick={() => setKept(true)} />
     </PrintedSheet>
   );
 }

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { confirm } from "../../../components/overlay/dialog";
 import { Notice } from "../../../components/page/notice";
@@ -41,14 +42,12 @@ export function TrusteeGroup({ canDismiss, ...props }: Props) {
     <>
       {!hasSent && !hasLeft && id !== userId && (canDismiss || isMine) && <RemindButton onPress={() => remind(id)} />}
       {(!hasSent || hasLeft) && canDismiss && (
-        <button
-          type="button"
-          class="button small"
+        <Button
+          kind="small"
+          label={text("replace")}
           aria-expanded={replaced === id}
           onClick={() => setReplaced(replaced === id ? null : id)}
-        >
-          {text("replace")}
-        </button>
+        />
       )}
     </>
   );

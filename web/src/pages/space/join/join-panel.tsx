@@ -3,6 +3,7 @@ import { account } from "../../../api/account/session";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { toast } from "../../../components/overlay/toast";
 import { messages } from "../../../i18n/messages";
 import { askToSignIn } from "../../../shell/sign-in/sign-in-outlet";
@@ -56,9 +57,7 @@ export function JoinPanel({ space, kind, onChange }: SpaceContext & { onChange()
           {text(kind.texts.join)}
         </ActionButton>
       ) : (
-        <button type="button" class="button primary" onClick={ask}>
-          {text("ask")}
-        </button>
+        <Button kind="primary" label={text("ask")} onClick={ask} />
       )}
       {isAsking && (
         <JoinRequestDialog

@@ -2,6 +2,7 @@
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { readDraft, removeDraft, writeDraft } from "../../../components/form/drafts";
 import { TextArea } from "../../../components/form/field";
 import { Form } from "../../../components/form/form";
@@ -55,9 +56,7 @@ export function PendingJoinRequest({ space, at, onWithdraw, onAgain }: Props) {
     <div class="asked">
       <p class="quiet">{text("asked", { date: formatDate(new Date(at)) })}</p>
       <div class="row">
-        <button type="button" class="button small" onClick={onAgain}>
-          {text("asked.again")}
-        </button>
+        <Button kind="small" label={text("asked.again")} onClick={onAgain} />
         <ActionButton kind="small" onPress={withdraw}>
           {text("asked.withdraw")}
         </ActionButton>

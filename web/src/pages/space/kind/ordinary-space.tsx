@@ -1,3 +1,4 @@
+import { ButtonLink } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
 import type { LoadedSpace, SpaceKind } from "./space-kind";
@@ -9,12 +10,7 @@ export function ordinarySpace({ space, member }: LoadedSpace): SpaceKind {
   const rejoinHint = space.joining === "OPEN" ? "leave.open" : "leave.closed";
   const leaveHint = space.visibility === "PRIVATE" ? "leave.private" : rejoinHint;
   const adminLink = (href: string, label: string) =>
-    canManage(member?.role) &&
-    !space.closed && (
-      <a class="button" href={href}>
-        {label}
-      </a>
-    );
+    canManage(member?.role) && !space.closed && <ButtonLink label={label} href={href} />;
   const newMeeting = adminLink(`/s/${space.slug}/meetings/new`, text("meetings.new"));
   return {
     texts: { join: "join", joined: "joined", leave: "leave", leaveHint },

@@ -4,6 +4,7 @@ import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { Await } from "../../../components/loading/await";
 import { Section } from "../../../components/page/page";
@@ -53,9 +54,7 @@ function DelegateList({ of, space, q }: { of: readonly Schemas["Delegate"][]; sp
         ))}
       </PeopleTable>
       {found.length > INITIAL_COUNT && !isExpanded && (
-        <button type="button" class="button more" onClick={() => setExpanded(true)}>
-          {text("delegates.more")}
-        </button>
+        <Button kind="more" label={text("delegates.more")} onClick={() => setExpanded(true)} />
       )}
     </Section>
   );

@@ -1,4 +1,5 @@
 import { useGet } from "../../../api/queries";
+import { ButtonLink } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { canManage } from "../../../rules/roles";
@@ -12,14 +13,13 @@ export function OwnSpacesNotice() {
   const links = own
     .filter(({ space, role }) => !space.closed && (!isMeeting || (canManage(role) && !space.token)))
     .map(({ space: { slug, name } }) => (
-      <a
+      <ButtonLink
         key={slug}
-        class="button small"
+        kind="small"
+        label={name}
         dir="auto"
         href={isMeeting ? `/s/${slug}/meetings/new` : `/write?space=${slug}`}
-      >
-        {name}
-      </a>
+      />
     ));
   return links.length > 0 ? (
     <Notice icon="people" remedy={links}>

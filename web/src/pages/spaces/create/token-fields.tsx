@@ -3,6 +3,7 @@ import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { Select, VerbatimField } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
 import { WeightField } from "../../../components/form/weight-field";
@@ -117,9 +118,7 @@ function TokenLookup({ chainId, contract }: Schemas["SpaceToken"]) {
     <>
       <TokenNotice code={code} detail={result.message} />
       <p>
-        <button type="button" class="button small" onClick={lookUp}>
-          {text("again")}
-        </button>
+        <Button kind="small" label={text("again")} onClick={lookUp} />
       </p>
     </>
   ) : (

@@ -4,6 +4,7 @@ import { invitationLink } from "../../../api/invitation-link";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
+import { Button } from "../../../components/form/button";
 import { CopyButton } from "../../../components/text/copy-button";
 import { messages } from "../../../i18n/messages";
 
@@ -32,13 +33,11 @@ export function ShareLink({ space }: { space: Schemas["Space"] }) {
       <div class="row">
         <CopyButton value={address} label={text("link.copy")} />
         {"share" in navigator && (
-          <button
-            type="button"
-            class="button small"
+          <Button
+            kind="small"
+            label={text("link.share")}
             onClick={() => navigator.share({ title: space.name, url: address }).catch(() => {})}
-          >
-            {text("link.share")}
-          </button>
+          />
         )}
       </div>
       <p class="quiet small">{text("link.hint")}</p>

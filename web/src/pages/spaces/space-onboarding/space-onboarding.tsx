@@ -2,6 +2,7 @@ import { RequireSignIn } from "../../../account/require-sign-in";
 import { useMembership } from "../../../api/membership";
 import { useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
+import { ButtonLink } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -57,9 +58,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
           <TokenCard {...space.token} />
           {canManage(member?.role) && (
             <p class="row">
-              <a class="button" href={`/s/${space.slug}/members`}>
-                {text("token.exclude")}
-              </a>
+              <ButtonLink label={text("token.exclude")} href={`/s/${space.slug}/members`} />
             </p>
           )}
         </li>
@@ -71,9 +70,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
             <Notice
               icon="vote"
               remedy={
-                <a class="button small" href={`/s/${space.slug}/settings/weights`}>
-                  {text("weights.action")}
-                </a>
+                <ButtonLink kind="small" label={text("weights.action")} href={`/s/${space.slug}/settings/weights`} />
               }
             >
               {text("weights")}
@@ -99,9 +96,7 @@ function Steps({ space }: { space: Schemas["Space"] }) {
       <li>
         <h2>{text("rules")}</h2>
         <p class="row">
-          <a class="button" href={`/s/${space.slug}/rules`}>
-            {text("rules.action")}
-          </a>
+          <ButtonLink label={text("rules.action")} href={`/s/${space.slug}/rules`} />
         </p>
       </li>
     </ol>

@@ -1,9 +1,9 @@
 // Shows an auditor the minutes of a vote or meeting. They are HTML, because generating a PDF needs an account.
 import "../../chunks/verdict";
 import { useRef } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { Skeleton } from "../../../components/loading/skeleton";
-import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import type { Block } from "../../minutes/blocks";
 import { copyWithoutControls, savePage } from "../../proposal/audit/report/save-page";
@@ -27,14 +27,11 @@ export default function AuditedMinutes({ audit, subject, archive }: Props) {
       {(parts) => (
         <>
           <p class="quiet">{text("minutes.word")}</p>
-          <button
-            type="button"
-            class="button"
+          <Button
+            icon="download"
+            label={text("minutes.save")}
             onClick={() => page.current && savePage(parts[0]?.title ?? "", copyWithoutControls(page.current))}
-          >
-            <Icon name="download" />
-            {text("minutes.save")}
-          </button>
+          />
           <div ref={page} class="prose minutes">
             <h3 data-no-report>{parts[0]?.title}</h3>
             {parts

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -40,9 +41,7 @@ export default function AuditedPeriod({ audit }: { audit: Audit }) {
         {!audit.complete && <Notice>{text("period.cut")}</Notice>}
         {!canHash() && <Notice>{checkText("needs-https")}</Notice>}
         {canHash() && !passed && archived.length > 0 && (
-          <button type="button" class="button primary" onClick={() => setPassed(new Map())}>
-            {text("period.check")}
-          </button>
+          <Button kind="primary" label={text("period.check")} onClick={() => setPassed(new Map())} />
         )}
         <div role="status">{passed && <p>{text("period.done", { done: passed.size, all: archived.length })}</p>}</div>
         {failed.length > 0 && (

@@ -3,11 +3,11 @@ import { type Names, readNames } from "../../../audit/register/people-file";
 import { readRolls, voterLines } from "../../../audit/register/roll";
 import type { ArchiveSource } from "../../../audit/verify/files/archive";
 import { saveFile } from "../../../components/file/save-file";
+import { Button } from "../../../components/form/button";
 import { Await } from "../../../components/loading/await";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
 import { Section } from "../../../components/page/page";
-import { Icon } from "../../../components/picture/icon";
 import { messages } from "../../../i18n/messages";
 import { useLoaded } from "../use-loaded";
 import { FileField } from "./file-field";
@@ -58,16 +58,13 @@ export default function ArchivedPeople({ source, isAnchored, loadNames, onCompar
                   )}
                   <VoterList rolls={rolls} names={names} />
                   <p class="row" data-no-report>
-                    <button
-                      type="button"
-                      class="button"
+                    <Button
+                      icon="download"
+                      label={text("voters.save")}
                       onClick={() =>
                         saveFile(new File(voterLines(rolls, names), `${text("voters.file")}.csv`, { type: "text/csv" }))
                       }
-                    >
-                      <Icon name="download" />
-                      {text("voters.save")}
-                    </button>
+                    />
                   </p>
                 </div>
               </Section>

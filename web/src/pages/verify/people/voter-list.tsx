@@ -1,6 +1,7 @@
 import { useMemo, useState } from "preact/hooks";
 import type { Names } from "../../../audit/register/people-file";
 import { nameOf, type Roll, STATUSES, type Voter } from "../../../audit/register/roll";
+import { Button } from "../../../components/form/button";
 import { Select } from "../../../components/form/field";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
 import { SearchField } from "../../../components/list/search-field";
@@ -78,9 +79,7 @@ export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Nam
         ))}
       </PeopleTable>
       {found.length > shown && (
-        <button type="button" class="button" onClick={() => setShown(shown * 4)}>
-          {text("more", { number: found.length - shown })}
-        </button>
+        <Button label={text("more", { number: found.length - shown })} onClick={() => setShown(shown * 4)} />
       )}
     </div>
   );

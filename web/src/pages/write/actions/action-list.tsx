@@ -1,4 +1,5 @@
 import type { Schemas } from "../../../api/types";
+import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
 import type { WeightScale } from "../../../i18n/weights";
 import { ActionText } from "../../proposal/actions/action-text";
@@ -22,13 +23,11 @@ export default function ActionList({ actions, scale, onChange }: Props) {
             <div>
               <ActionText action={action} scale={scale} />
             </div>
-            <button
-              type="button"
-              class="button small"
+            <Button
+              kind="small"
+              label={text("actions.remove")}
               onClick={() => onChange(actions.filter((one) => one !== action))}
-            >
-              {text("actions.remove")}
-            </button>
+            />
           </li>
         ))}
       </ol>

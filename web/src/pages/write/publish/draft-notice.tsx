@@ -1,3 +1,4 @@
+import { Button, ButtonLink } from "../../../components/form/button";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 
@@ -16,11 +17,7 @@ interface Props {
   onUndo: (() => void) | null;
 }
 
-const button = (label: string, onClick: () => void) => (
-  <button type="button" class="button small" onClick={onClick}>
-    {label}
-  </button>
-);
+const button = (label: string, onClick: () => void) => <Button kind="small" label={label} onClick={onClick} />;
 
 /** Says that different weights can give secret ballots away, and offers the remedy. */
 export function WeightsWarning({ onOneVote }: { onOneVote(): void }) {
@@ -34,11 +31,7 @@ export function WeightsWarning({ onOneVote }: { onOneVote(): void }) {
 /** The most urgent notice about a draft, with its remedy. */
 export function DraftNotice({ slug, refusal, lacksTrustees, onHideCount, onOneVote, onUndo }: Props) {
   if (lacksTrustees) {
-    const link = (
-      <a class="button small" href={`/s/${slug}/settings/trustees`}>
-        {text("not.trustees.name")}
-      </a>
-    );
+    const link = <ButtonLink kind="small" label={text("not.trustees.name")} href={`/s/${slug}/settings/trustees`} />;
     return (
       <Notice tone="danger" remedy={link}>
         {text("not.trustees")}

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
 import type { Profile } from "../../../ballots/candidates";
+import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { lazy } from "../../../components/loading/lazy";
 import { Disclosure } from "../../../components/page/disclosure";
@@ -144,10 +145,7 @@ export function OptionFields({ path = "", system, value, onChange }: Props) {
         </div>
       ))}
       <div>
-        <button type="button" class="button small" onClick={add}>
-          <Icon name="plus" />
-          {text(isElection ? "candidate.add" : "option.add")}
-        </button>
+        <Button kind="small" icon="plus" label={text(isElection ? "candidate.add" : "option.add")} onClick={add} />
       </div>
     </div>
   );

@@ -1,5 +1,6 @@
 // The form for the minutes' notes. If chair and secretary change the same text, it shows both versions.
 import { useState } from "preact/hooks";
+import { Button } from "../../../../components/form/button";
 import { TextArea } from "../../../../components/form/field";
 import { Form } from "../../../../components/form/form";
 import { toast } from "../../../../components/overlay/toast";
@@ -79,9 +80,7 @@ function NoteField({ name, label, rows = 1, proposed = "", notes }: FieldProps) 
               ["theirs", stored],
             ] as const
           ).map(([choice, typed]) => (
-            <button key={choice} type="button" class="button small" onClick={resolveConflictWith(typed)}>
-              {text(`conflict.${choice}`)}
-            </button>
+            <Button key={choice} kind="small" label={text(`conflict.${choice}`)} onClick={resolveConflictWith(typed)} />
           ))}
         >
           <p role="alert">{text("conflict")}</p>
@@ -112,9 +111,7 @@ function MissedQuorum({ live: { meeting, floor }, notes }: { live: LiveMeeting; 
   const add = () => notes.edit("notes", { typed: `${typed || proposedNotes(meeting)}\n${sentence}`.trim(), read });
   return typed.includes(sentence) ? null : (
     <p>
-      <button type="button" class="button small" onClick={add}>
-        {text("quorum.note")}
-      </button>
+      <Button kind="small" label={text("quorum.note")} onClick={add} />
     </p>
   );
 }

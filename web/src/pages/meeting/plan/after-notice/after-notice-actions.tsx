@@ -2,6 +2,7 @@ import "../../../chunks/plan";
 import type { ComponentChildren } from "preact";
 import { api } from "../../../../api/client";
 import { ActionButton } from "../../../../components/form/action-button";
+import { Button } from "../../../../components/form/button";
 import { confirm } from "../../../../components/overlay/dialog";
 import { Notice } from "../../../../components/page/notice";
 import { Time } from "../../../../components/text/time";
@@ -63,9 +64,7 @@ function Actions({ live, onEdit }: Props) {
       )}
       {canChange ? (
         <Action hint={text(isPostal ? "correct.postal" : "correct.hint")}>
-          <button type="button" class="button" onClick={onEdit}>
-            {text("correct")}
-          </button>
+          <Button label={text("correct")} onClick={onEdit} />
         </Action>
       ) : (
         state === "NOTICED" && !isPostal && (isChair || isAdmin) && <Action hint={text("correct.late")}>{null}</Action>

@@ -4,6 +4,7 @@ import { account } from "../../../../api/account/session";
 import { api } from "../../../../api/client";
 import { useGet } from "../../../../api/queries";
 import { useIdempotencyKey } from "../../../../api/use-idempotency-key";
+import { Button } from "../../../../components/form/button";
 import { useDraft } from "../../../../components/form/drafts";
 import { TextArea } from "../../../../components/form/field";
 import { Form } from "../../../../components/form/form";
@@ -117,11 +118,7 @@ function LoadedForm({ spaceId, live, register, onDone }: Props & { register?: Me
     clear();
     return onDone(saved);
   };
-  const cancel = meeting && (
-    <button type="button" class="button" onClick={() => leave(meeting)}>
-      {text("discard-changes")}
-    </button>
-  );
+  const cancel = meeting && <Button label={text("discard-changes")} onClick={() => leave(meeting)} />;
   const change = (changed: Partial<typeof values>) => setValues({ ...typed, ...changed });
   return (
     <div class="draft officers" onKeyDownCapture={ignoreEnter}>

@@ -3,6 +3,7 @@ import { api } from "../../../../api/client";
 import { forget } from "../../../../api/queries";
 import { useIdempotencyKey } from "../../../../api/use-idempotency-key";
 import { ActionButton } from "../../../../components/form/action-button";
+import { Button } from "../../../../components/form/button";
 import { confirm } from "../../../../components/overlay/dialog";
 import { toast } from "../../../../components/overlay/toast";
 import { Disclosure } from "../../../../components/page/disclosure";
@@ -81,9 +82,7 @@ function Review({ live, register, onEdit }: Props & OfficerProps) {
         <ActionButton kind="primary" onPress={send} errorText={explainRefusal(meeting)}>
           {text("send")}
         </ActionButton>
-        <button type="button" class="button" onClick={onEdit}>
-          {text("change")}
-        </button>
+        <Button label={text("change")} onClick={onEdit} />
         <RehearseButton live={live} />
         <ActionButton kind="danger" onPress={discard}>
           {writeText("discard")}

@@ -1,5 +1,6 @@
 import { useGet } from "../../../../api/queries";
 import { ActionButton } from "../../../../components/form/action-button";
+import { Button, ButtonLink } from "../../../../components/form/button";
 import { Notice } from "../../../../components/page/notice";
 import { messages } from "../../../../i18n/messages";
 import { effectiveRules } from "../../../write/draft-rules";
@@ -43,18 +44,12 @@ export function PlanWarnings({ live, hasLetters, onEdit }: Props) {
       {label}
     </ActionButton>
   );
-  const edit = (label: string) => (
-    <button type="button" class="button small" onClick={onEdit}>
-      {label}
-    </button>
-  );
+  const edit = (label: string) => <Button kind="small" label={label} onClick={onEdit} />;
   const byHeads = plan.items.map((item) =>
     reveals(item) ? { ...item, rules: { ...item.rules, oneMemberOneVote: true } } : item,
   );
   const toTrustees = (
-    <a class="button small" href={`/s/${space?.slug}/settings/trustees`}>
-      {writeText("not.trustees.name")}
-    </a>
+    <ButtonLink kind="small" label={writeText("not.trustees.name")} href={`/s/${space?.slug}/settings/trustees`} />
   );
   const warnings = [
     plan.items.some(reveals) && {

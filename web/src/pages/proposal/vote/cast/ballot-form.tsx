@@ -7,6 +7,7 @@ import type { Schemas } from "../../../../api/types";
 import type { KeyRefusedError } from "../../../../audit/election-key";
 import { BallotFields } from "../../../../ballots/ballot-fields";
 import { choiceToSend, isSameChoice, needsReview, validateBallot, withoutWithdrawn } from "../../../../ballots/kinds";
+import { Button } from "../../../../components/form/button";
 import { useDraft } from "../../../../components/form/drafts";
 import { ignoreEnter } from "../../../../components/form/ignore-enter";
 import { lazy } from "../../../../components/loading/lazy";
@@ -186,21 +187,16 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
         <div class="row">
           {(preview === null || preview.weight !== undefined) && (
             // The key makes it another button, so that pressing Enter twice does not skip the review.
-            <button
+            <Button
               key={action}
               type="submit"
-              class="button primary"
+              kind="primary"
+              label={signer?.action ?? text(action)}
               disabled={isChecking && isLastStep}
               aria-busy={isLoading || isSent || (isChecking && isLastStep)}
-            >
-              {signer?.action ?? text(action)}
-            </button>
+            />
           )}
-          {leave && !isSent && (
-            <button type="button" class="button" onClick={leave}>
-              {text(preview ? "back" : "keep")}
-            </button>
-          )}
+          {leave && !isSent && <Button label={text(preview ? "back" : "keep")} onClick={leave} />}
         </div>
       )}
     </form>

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { Button } from "../../../../components/form/button";
 import { Notice } from "../../../../components/page/notice";
 import { type DisplayError, describeError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
@@ -29,9 +30,7 @@ export function UnconfirmedBallot({ wait, isRetrying, problem, retry }: Props) {
       </p>
       <p class="quiet">{isRetrying ? text("unsure.asking") : text("unsure.wait", { count: left })}</p>
       <p class="row">
-        <button type="button" class="button" onClick={retry} aria-busy={isRetrying}>
-          {text("unsure.again")}
-        </button>
+        <Button label={text("unsure.again")} onClick={retry} aria-busy={isRetrying} />
       </p>
     </Notice>
   );

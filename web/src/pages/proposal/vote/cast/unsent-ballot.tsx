@@ -1,5 +1,6 @@
 import type { Schemas } from "../../../../api/types";
 import { ChoiceSummary } from "../../../../ballots/choice-summary";
+import { Button } from "../../../../components/form/button";
 import { useDescribeError } from "../../../../i18n/errors";
 import { messages } from "../../../../i18n/messages";
 import { ballotSpecOf } from "../ballot-spec";
@@ -40,20 +41,14 @@ export function UnsentBallot({ proposal, sent, onStored, onDrop }: Props) {
       ) : (
         <div class="row">
           {casting.name !== "refused" && (
-            <button
-              type="button"
-              class="button primary"
+            <Button
+              kind="primary"
+              label={text("lost.send")}
               onClick={() => cast(sent)}
               aria-busy={casting.name === "sending"}
-            >
-              {text("lost.send")}
-            </button>
+            />
           )}
-          {casting.name !== "sending" && (
-            <button type="button" class="button" onClick={drop}>
-              {text("lost.drop")}
-            </button>
-          )}
+          {casting.name !== "sending" && <Button label={text("lost.drop")} onClick={drop} />}
         </div>
       )}
     </div>
