@@ -30,11 +30,7 @@ export function VotingRecord({ space, userId, children }: Props) {
   return (
     <>
       <div class="stack">
-        {delegate?.statement && (
-          <blockquote class="delegate-statement" dir="auto">
-            {delegate.statement}
-          </blockquote>
-        )}
+        {delegate?.statement && <blockquote dir="auto">{delegate.statement}</blockquote>}
         {space.token && (
           <p class="row">
             <strong>
