@@ -7,6 +7,7 @@ export { Fragment, jsx, jsxs } from "preact/jsx-runtime";
 import "./account/require-sign-in";
 import "./api/account/session";
 import "./api/account/sign-out";
+import "./api/all-pages";
 import "./api/batch";
 import "./api/client";
 import "./api/http/freshness";

@@ -83,3 +83,6 @@ export function optionsOf(choice: Choice): number[] {
 export function optionNumbers(options: number): number[] {
   return Array.from({ length: options }, (_, i) => i + 1);
 }
+
+/** Whether the vote decided nothing because no ballots were cast. An optimistic vote passes in that case. */
+export const decidesNothing = ({ outcome, cast }: ResultDocument) => cast.ballots === "0" && outcome !== "SUCCEEDED";

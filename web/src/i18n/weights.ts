@@ -38,6 +38,12 @@ export function formatAmount(weight: bigint | string, scale: WeightScale): strin
   return formatNumber(whole) + (rest && decimalSeparator() + digits);
 }
 
+/** Formats a decimal string, such as "1250.5", in the user's format. */
+export function formatDecimal(decimal: string): string {
+  const [whole, fraction = ""] = decimal.split(".");
+  return formatAmount(whole + fraction, { weightDecimals: fraction.length });
+}
+
 export function decimalSeparator(): string {
   const parts = intlFormatter("NumberFormat").formatToParts(0.5);
   return parts.find(({ type }) => type === "decimal")?.value ?? ".";

@@ -1,7 +1,7 @@
 // Puts a result into words: a headline that says who won, and a sentence that says why.
 import type { Schemas } from "../api/types";
 import { emptySeats } from "../count/empty-seats";
-import { noneOption, type ResultDocument } from "../count/model";
+import { decidesNothing, noneOption, type ResultDocument } from "../count/model";
 import { Ratio } from "../count/ratio";
 import { shortfalls } from "../count/shortfalls";
 import { messages } from "../i18n/messages";
@@ -21,9 +21,6 @@ export interface ResultSummary {
 
 /** More winners are summarized as a count. */
 const MAX_NAMES = 6;
-
-/** Whether the vote decided nothing because no ballots were cast. An optimistic vote passes in that case. */
-export const decidesNothing = ({ outcome, cast }: ResultDocument) => cast.ballots === "0" && outcome !== "SUCCEEDED";
 
 export function summarizeResult(
   result: ResultDocument,

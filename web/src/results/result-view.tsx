@@ -3,7 +3,7 @@
 import type { Schemas } from "../api/types";
 import { Disclosure } from "../components/page/disclosure";
 import { Icon } from "../components/picture/icon";
-import type { ResultDocument, Rules } from "../count/model";
+import { decidesNothing, type ResultDocument, type Rules } from "../count/model";
 import { messages } from "../i18n/messages";
 import type { WeightScale } from "../i18n/weights";
 import { BudgetChart } from "./charts/budget-chart";
@@ -11,7 +11,7 @@ import { PairwiseChart } from "./charts/pairwise-chart";
 import { RoundsChart } from "./charts/rounds-chart";
 import { ScoreChart } from "./charts/score-chart";
 import { withShortAmounts } from "./format";
-import { decidesNothing, summarizeResult } from "./result-summary";
+import { summarizeResult } from "./result-summary";
 import { ResultTable } from "./result-table";
 import { isAsked, ThresholdList } from "./threshold-list";
 import { describeTurnout, type InHall } from "./turnout";

@@ -1,7 +1,9 @@
 // Verifies the archive of a meeting, as `./dao verify` does. The format is in docs/formats/meeting.md.
+
+import { decidesNothing } from "../../count/model";
 import { sha256Hex } from "../../crypto/sha256";
 import { statementInMeeting } from "../statement/officer-shares";
-import { decidesNothing, type Statement } from "../statement/statement";
+import type { Statement } from "../statement/statement";
 import { checkEntries, type Entries } from "../verify/entries";
 import { Archive } from "../verify/files/archive";
 import { pageOfMeeting } from "../verify/files/archive-page";

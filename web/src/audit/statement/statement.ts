@@ -1,6 +1,6 @@
 // An audit's statement on one vote: its margin, and how much weight rests on trust in the platform or the meeting's
 // officers. Mirrors `Statement` in the `tally` library.
-import type { ResultDocument, Rules } from "../../count/model";
+import { decidesNothing, type ResultDocument, type Rules } from "../../count/model";
 import type { WeightScale } from "../../i18n/weights";
 import { withElectionThresholds } from "./election-bars";
 import { countsHeads, type Margin, marginOf, type Share, withEncrypted } from "./margin";
@@ -137,7 +137,3 @@ function hasFixedAmount(rules: Rules, result: ResultDocument): boolean {
 /** Whether every present member (outside a meeting: every eligible voter) has voted. */
 export const haveAllVoted = ({ eligible, cast }: ResultDocument): boolean =>
   (eligible.present ?? eligible).weight === cast.weight;
-
-/** Whether a vote has ended without a ballot. An optimistic vote succeeds that way. */
-export const decidesNothing = ({ cast, outcome }: Statement["result"]) =>
-  cast.ballots === "0" && outcome !== "SUCCEEDED";

@@ -1,4 +1,6 @@
 // Loads, for the minutes, who voted and who was represented. It uses only data that the user may see, and no choices.
+
+import { loadAllPages } from "../../api/all-pages";
 import { api } from "../../api/client";
 import type { Schemas } from "../../api/types";
 
@@ -17,6 +19,8 @@ export interface Participant {
 
 type Ballot = Pick<Schemas["PublicBallot"], "voterId" | "weight">;
 
+const pageAt = (cursor: string | undefined) => ({ limit: 100, cursor });
+
 /** Returns null if there are too many voters. Adds to the cache `names`, which several votes can share. */
 export async function loadParticipants(
   id: string,
@@ -27,8 +31,10 @@ export async function loadParticipants(
     return null;
   }
   const [ballots, electorate] = await Promise.all([
-    allPages((query) => api.get("/api/v1/proposals/{id}/ballots", { path: { id }, query })),
-    allPages((query) => api.get("/api/v1/proposals/{id}/electorate/voters", { path: { id }, query })),
+    loadAllPages((cursor) => api.get("/api/v1/proposals/{id}/ballots", { path: { id }, query: pageAt(cursor) })),
+    loadAllPages((cursor) =>
+      api.get("/api/v1/proposals/{id}/electorate/voters", { path: { id }, query: pageAt(cursor) }),
+    ),
   ]);
   for (const { userId, address } of electorate) {
     if (address) {
@@ -38,8 +44,8 @@ export async function loadParticipants(
   const flows: Schemas["Flow"][] = [];
   for (const { userId } of electorate.filter(({ receivedWeight }) => receivedWeight !== "0")) {
     flows.push(
-      ...(await allPages((query) =>
-        api.get("/api/v1/proposals/{id}/electorate/{userId}/received", { path: { id, userId }, query }),
+      ...(await loadAllPages((cursor) =>
+        api.get("/api/v1/proposals/{id}/electorate/{userId}/received", { path: { id, userId }, query: pageAt(cursor) }),
       )),
     );
   }
@@ -77,17 +83,4 @@ export async function loadNames(ids: readonly string[], names: Map<string, strin
       names.set(id, displayName);
     }
   }
-}
-
-async function allPages<T>(
-  load: (query: { limit: number; cursor?: string }) => Promise<{ data: { items: T[]; nextCursor: string | null } }>,
-): Promise<T[]> {
-  const all: T[] = [];
-  let cursor: string | null = null;
-  do {
-    const { data } = await load({ limit: 100, ...(cursor ? { cursor } : {}) });
-    all.push(...data.items);
-    cursor = data.nextCursor;
-  } while (cursor);
-  return all;
 }

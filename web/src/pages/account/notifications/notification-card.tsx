@@ -4,7 +4,7 @@ import { RelativeTime, useNow } from "../../../components/text/time";
 import { PersonName } from "../../../connected/person";
 import { intlFormatter } from "../../../i18n/intl-cache";
 import { messages } from "../../../i18n/messages";
-import { formatAmount } from "../../../i18n/weights";
+import { formatDecimal } from "../../../i18n/weights";
 import { notificationPath } from "./link";
 import { translatedReason } from "./reason";
 
@@ -79,12 +79,6 @@ function NotificationSentence({ of, isOver }: { of: Notification; isOver: boolea
       })}
     </>
   );
-}
-
-/** Formats a decimal string, such as "1250.5", for the user's locale. */
-function formatDecimal(amount: string): string {
-  const [whole, fraction = ""] = amount.split(".");
-  return formatAmount(whole + fraction, { weightDecimals: fraction.length });
 }
 
 /** Falls back to a general message for kinds that are newer than this app. */

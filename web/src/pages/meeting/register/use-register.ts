@@ -1,6 +1,7 @@
 // Loads the register: the list of all members and invitees of a meeting's space, for the meeting's officers.
 
 import { useCallback, useEffect, useState } from "preact/hooks";
+import { loadAllPages } from "../../../api/all-pages";
 import { api } from "../../../api/client";
 import { Problem } from "../../../api/problem";
 import type { Schemas } from "../../../api/types";
@@ -25,16 +26,12 @@ export interface MemberRegister {
 }
 
 export async function loadRegister({ id, spaceId }: Pick<Meeting, "id" | "spaceId">): Promise<RegisterEntry[]> {
-  const people: RegisterEntry[] = [];
-  let cursor: string | undefined;
-  do {
-    const { data } = await api.get("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/register", {
+  const people = await loadAllPages((cursor) =>
+    api.get("/api/v1/spaces/{idOrSlug}/meetings/{meetingId}/register", {
       path: { idOrSlug: spaceId, meetingId: id },
       query: { cursor },
-    });
-    people.push(...data.items);
-    cursor = data.nextCursor ?? undefined;
-  } while (cursor);
+    }),
+  );
   const { compare } = new Intl.Collator(language(), { numeric: true });
   return people
     .map((person) => ({ person, key: lastNameFirst(person.name) }))

@@ -4,7 +4,7 @@ import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { Select } from "../../../components/form/field";
 import { messages } from "../../../i18n/messages";
-import { formatWeight } from "../../../i18n/weights";
+import { formatDecimal } from "../../../i18n/weights";
 import { columnName } from "./column-mapping";
 import { answerTo, type ImportQuestion, subjectOf, toParseOptions } from "./parse-options";
 import type { PreviewedList } from "./use-import-preview";
@@ -139,12 +139,6 @@ function labelOf(parameter: string, { value, shows }: Schemas["ListAnswer"], { p
     return text("sheet.all");
   }
   return parameter === "rounded" ? formatDecimal(shows) : shows;
-}
-
-/** Formats a decimal string, such as "12.5", for the page's language. */
-function formatDecimal(number: string): string {
-  const [whole = "", fraction = ""] = number.split(".");
-  return formatWeight(whole + fraction, { weightDecimals: fraction.length });
 }
 
 async function setDecimals(slug: string, weightDecimals: number): Promise<void> {

@@ -1,4 +1,6 @@
 // The API requests that an auditor's link authorizes.
+
+import { loadAllPages } from "../../../api/all-pages";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
 import type { Names } from "../../../audit/register/people-file";
@@ -19,18 +21,8 @@ export function downloadArchive({ auditorLink }: Audit, { id, isMeeting }: Audit
 }
 
 export async function loadVoterNames({ auditorLink }: Audit, id: string): Promise<Names> {
-  const names = new Map<string, Schemas["AuditedName"]>();
-  let cursor: string | undefined;
-  do {
-    const { data } = await api.get("/api/v1/auditor-link/votes/{id}/names", {
-      path: { id },
-      query: { cursor },
-      auditorLink,
-    });
-    for (const one of data.items) {
-      names.set(one.id, one);
-    }
-    cursor = data.nextCursor ?? undefined;
-  } while (cursor);
-  return names;
+  const names = await loadAllPages((cursor) =>
+    api.get("/api/v1/auditor-link/votes/{id}/names", { path: { id }, query: { cursor }, auditorLink }),
+  );
+  return new Map(names.map((one) => [one.id, one]));
 }

@@ -1,8 +1,8 @@
 // The records from which a meeting's minutes are built, and helpers that several sections share.
 import type { Schemas } from "../../../../api/types";
+import { decidesNothing } from "../../../../count/model";
 import { formatClock, formatDate } from "../../../../i18n/dates";
 import { intlFormatter } from "../../../../i18n/intl-cache";
-import { decidesNothing } from "../../../../results/result-summary";
 import type { DecidedVote, MinutesContext } from "../../../minutes/minutes-document";
 import { itemNumberOf } from "../../core/subject/subjects";
 import type { Item, Meeting } from "../../core/types";
