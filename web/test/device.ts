@@ -7,10 +7,10 @@ import { prepareEncryption } from "../src/secret/ballot";
 import { makeDecryption } from "../src/secret/decryption";
 import { readElection, type SecretVote } from "../src/secret/election";
 import { checkPublicData } from "../src/secret/public-data";
-import { type Place, TrusteeKeys } from "../src/trustee/trustee-code";
+import { TrusteeKeys, type TrusteeSeat } from "../src/trustee/trustee-code";
 
 type Step =
-  | { step: "CERTIFICATE" | "POLYNOMIAL" | "SHARE"; code: string; place: Place }
+  | { step: "CERTIFICATE" | "POLYNOMIAL" | "SHARE"; code: string; place: TrusteeSeat }
   | { step: "BALLOT"; vote: SecretVote; election: string; credential: string; choice: Choice }
   /** `archive` is in Base64. */
   | { step: "DECRYPTION"; vote: SecretVote; code: string; share: string; archive: string };

@@ -27,7 +27,7 @@ export interface ApiResponse<T> {
 }
 
 /** When the last response was cached, if it came from the service worker's offline cache; else null. */
-export const storedAt = new Store<Date | null>(null);
+export const offlineCachedAt = new Store<Date | null>(null);
 
 /** Counts this page's write requests to spaces. Caches compare it to detect that they are stale. */
 export let spaceChanges = 0;
@@ -202,7 +202,7 @@ async function readJson(method: Method, response: Response): Promise<ApiResponse
   }
   const hasJson = response.status !== 204 && response.headers.get("Content-Type")?.includes("json");
   const stored = response.headers.get("Dao-Stored-At");
-  storedAt.set(stored === null ? null : new Date(stored));
+  offlineCachedAt.set(stored === null ? null : new Date(stored));
   return {
     data: hasJson ? await withWalletPrefixes(await response.json(), findPeople) : undefined,
     etag: response.headers.get("ETag"),

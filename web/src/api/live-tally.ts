@@ -4,9 +4,9 @@ import { useStore } from "../store";
 import { account } from "./account/session";
 import { fetchRaw } from "./http/fetch-raw";
 import { isStreamUnsupported, openStream, pause, untilVisible } from "./http/stream";
-import { cachePendingVotes, knownPending } from "./my-ballots";
+import { cachedPendingVotes, cachePendingVotes } from "./my-ballots";
 import { Problem } from "./problem";
-import { provide } from "./queries";
+import { provideResponse } from "./queries";
 import type { Schemas } from "./types";
 
 type Tally = Schemas["TallyView"];
@@ -52,7 +52,7 @@ export function useLiveTally(
       return;
     }
     const controller = new AbortController();
-    void watch(
+    void watchTally(
       id,
       (tally) => setLive({ tally, problem: null }),
       // Keep showing the last tally.
@@ -72,14 +72,14 @@ function provideStatusFromStream(id: string): OwnListener {
     listener = (own) => resolve(own?.status);
     setTimeout(() => resolve(undefined), OWN_STATUS_TIMEOUT_MS);
   });
-  void provide(status, "/api/v1/proposals/{id}/ballot/status", { path: { id } });
+  void provideResponse(status, "/api/v1/proposals/{id}/ballot/status", { path: { id } });
   return listener;
 }
 
 type OwnListener = (own: OwnBallotEvent | null) => void;
 
 /** Calls `onTally` at each change, until `signal` aborts or the vote ends. */
-export async function watch(
+export async function watchTally(
   id: string,
   onTally: (tally: Tally) => void,
   onProblem: (problem: Problem) => void,
@@ -139,7 +139,7 @@ interface WatchState {
 async function stream(id: string, state: WatchState, emit: (tally: Tally) => void, signal: AbortSignal): Promise<void> {
   const { onOwn, lastEvent } = state;
   state.onOwn = null;
-  const query = onOwn === null ? "" : `?status=true${knownPending() ? "" : "&pending=true"}`;
+  const query = onOwn === null ? "" : `?status=true${cachedPendingVotes() ? "" : "&pending=true"}`;
   const address = `/api/v1/proposals/${encodeURIComponent(id)}/stream${query}`;
   try {
     for await (const event of openStream(address, { signal, lastEvent, idleTimeout: IDLE_TIMEOUT_MS })) {

@@ -39,7 +39,7 @@ export function cachePendingVotes(page: Pending): void {
 }
 
 /** The open votes that await the user's ballot; null if they are not known. */
-export function knownPending(): Pending | null {
+export function cachedPendingVotes(): Pending | null {
   if (pending === null || pending.until < Date.now()) {
     return null;
   }

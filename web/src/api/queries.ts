@@ -38,7 +38,7 @@ export function prefetch<P extends PathOf<"get"> & keyof Paths>(
 }
 
 /** Like `prefetch`, for data that arrives with another request. If it is undefined, `useGet` sends its own request. */
-export function provide<P extends PathOf<"get"> & keyof Paths>(
+export function provideResponse<P extends PathOf<"get"> & keyof Paths>(
   answer: Promise<ResponseBody<"get", P> | undefined>,
   path: P,
   ...input: Get<P>
@@ -70,7 +70,7 @@ async function registerPrefetch<T>(name: string, pendingResponse: Promise<ApiRes
 }
 
 /** Removes a response that is outdated, so that no page shows it while it loads the new one. */
-export function forget<P extends PathOf<"get"> & keyof Paths>(path: P, ...input: Get<P>): void {
+export function evictResponse<P extends PathOf<"get"> & keyof Paths>(path: P, ...input: Get<P>): void {
   cache.delete(cacheKey(path, input));
   prefetched.delete(cacheKey(path, input));
 }

@@ -1,6 +1,6 @@
 // Loads vote summaries for a list: from the page's response, or else with one request for all cards.
 import { batched } from "./batch";
-import { api, storedAt } from "./client";
+import { api, offlineCachedAt } from "./client";
 import { cacheVotedFlags, hasVoted } from "./my-ballots";
 import type { Schemas } from "./types";
 
@@ -19,7 +19,7 @@ export function provideSummaries(summaries: Promise<readonly Summary[] | undefin
 const loadOwn = batched(
   async (id) => {
     const answer = await api.get("/api/v1/vote-summaries", { query: { id } });
-    if (storedAt.value === null) {
+    if (offlineCachedAt.value === null) {
       cacheVotedFlags(answer.data.items);
     }
     return answer;

@@ -1,6 +1,6 @@
 // Checks a secret vote's encryption key and options against the public log and the trustees' keys, before voting.
 import type { Schemas } from "../api/types";
-import { hasRightSides } from "../ballots/sides";
+import { hasStandardSideLabels } from "../ballots/sides";
 import { canonicalJson } from "../crypto/canonical-json";
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
@@ -56,7 +56,7 @@ export async function checkElectionKey(
 
 /** Checks the text, options and rules against the log, because the election has only option numbers. */
 async function checkWording({ title, body, choices, rules, endsAt }: WordedVote, published: string): Promise<void> {
-  ensure(hasRightSides({ rules, choices }), "the options are not those of a vote for or against");
+  ensure(hasStandardSideLabels({ rules, choices }), "the options are not those of a vote for or against");
   const record = JSON.parse(published);
   const logged = [record.kind, record.title, record.bodyHash, record.choices];
   ensure(

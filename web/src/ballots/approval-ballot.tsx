@@ -4,7 +4,7 @@ import type { ComponentChildren } from "preact";
 import { isElection, noneOption } from "../count/model";
 import { messages } from "../i18n/messages";
 import { CandidateRow } from "./candidate-row";
-import { orderOf } from "./candidates";
+import { displayOrderOf } from "./candidates";
 import type { BallotProps, BallotSpec } from "./kinds";
 import { useOptionSearch } from "./option-search";
 
@@ -45,7 +45,7 @@ export function ApprovalBallot({ system, rules, choices, profiles, withdrawn = [
       )}
       {field}
       <div class="options">
-        {orderOf(rules, choices).map((option) => {
+        {displayOrderOf(rules, choices).map((option) => {
           const name = choices[option - 1] ?? "";
           const isSelected = selectedOptions.includes(option);
           const isWithdrawn = withdrawn.includes(option);

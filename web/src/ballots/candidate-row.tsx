@@ -4,7 +4,7 @@ import { lazy } from "../components/loading/lazy";
 import { Icon } from "../components/picture/icon";
 import { Picture } from "../components/picture/picture";
 import { messages } from "../i18n/messages";
-import type { Profile } from "./candidates";
+import type { CandidateProfile } from "./candidates";
 
 const text = messages<typeof import("../i18n/ballot.en.json")>("ballot");
 
@@ -14,7 +14,7 @@ interface Props {
   name: string;
   /** Shown in place of the name. */
   label?: string;
-  profile: Profile | undefined;
+  profile: CandidateProfile | undefined;
   isWithdrawn?: boolean;
   /** The checkbox, on a ballot. */
   input?: ComponentChildren;

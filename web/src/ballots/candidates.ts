@@ -2,7 +2,7 @@
 // the name. So photos and statements are frozen, logged and protected like the rest of the text.
 import { isElection, noneOption, optionNumbers, type Rules } from "../count/model";
 
-export interface Profile {
+export interface CandidateProfile {
   /** The key of a picture. */
   photo: string | null;
   statement: string;
@@ -16,7 +16,7 @@ const SECTION_END = /^ {0,3}(#{1,2}(\s|$)|(-{3,}|\*{3,}|_{3,})\s*$)/;
 const headingOf = (name: string) => `## ${name.trim().replace(/[\\[\]*_`<>!&#]/g, "\\$&")}`;
 
 /** The text that belongs to no candidate, and a profile for each of `names`. */
-export function splitProfiles(body: string, names: readonly string[]): { intro: string; profiles: Profile[] } {
+export function splitProfiles(body: string, names: readonly string[]): { intro: string; profiles: CandidateProfile[] } {
   const headings = names.map(headingOf);
   const intro: string[] = [];
   const sections = names.map((): string[] => []);
@@ -38,7 +38,7 @@ export function splitProfiles(body: string, names: readonly string[]): { intro: 
 export function joinProfiles(
   intro: string,
   names: readonly string[],
-  profiles: readonly (Profile | undefined)[],
+  profiles: readonly (CandidateProfile | undefined)[],
 ): string {
   const sections = names.flatMap((name, i) => {
     const { photo = null, statement = "" } = profiles[i] ?? {};
@@ -57,7 +57,7 @@ export function joinProfiles(
 const sortKeys = new Map<string, number>();
 
 /** The numbers of the options in the order in which this reader sees them. */
-export function orderOf(rules: Rules, names: readonly string[]): number[] {
+export function displayOrderOf(rules: Rules, names: readonly string[]): number[] {
   const lotOf = (option: number) => {
     if (option === noneOption(rules, names.length)) {
       return 1;

@@ -1,6 +1,6 @@
 // Maps voting systems to kinds of ballot, and validates and compares choices.
 import type { Choice, Rules, VotingSystem } from "../count/model";
-import type { Profile } from "./candidates";
+import type { CandidateProfile } from "./candidates";
 
 /** The kind of input that a ballot uses. */
 export type BallotKind = "one" | "several" | "budget" | "split" | "score" | "order";
@@ -28,7 +28,7 @@ export interface BallotSpec {
   /** The texts of the options. Ballots name them by their numbers, from 1. */
   choices: readonly string[];
   /** The candidates' photos and statements, in the same order. */
-  profiles?: readonly Profile[];
+  profiles?: readonly CandidateProfile[];
   /** The numbers of the candidates who no longer stand. */
   withdrawn?: readonly number[];
 }

@@ -10,7 +10,7 @@ interface Vote {
 }
 
 /** Whether a yes/no vote has the fixed labels in order: the count goes by position, but voters go by label. */
-export function hasRightSides({ system, rules, choices }: Vote): boolean {
+export function hasStandardSideLabels({ system, rules, choices }: Vote): boolean {
   const counted = rules?.system ?? system;
   return (counted !== "basic" && counted !== "optimistic") || choices.every((words, i) => words === SIDES[i]);
 }

@@ -27,7 +27,7 @@ export default function MeetingVoteCard({ id, vote, among, space }: Props) {
   const { meetingTitle, amendmentId, kind = "FIRST" } = vote.meeting ?? {};
   const labels = [meetingTitle ?? text("meeting"), amendmentId && text("amendment"), kind !== "FIRST" && text(kind)];
   const isEmpty = summary?.standing?.ballots === 0 && vote.state === "DEFEATED";
-  const remark = isRepeated(vote, among) ? text("repeated") : isEmpty && text("no-ballots");
+  const remark = isReplacedByLaterVote(vote, among) ? text("repeated") : isEmpty && text("no-ballots");
   // A defeated vote may have had no ballots, so its state is hidden until the summary has loaded.
   const hidesState = !!remark || (vote.state === "DEFEATED" && summary === null);
   return (
@@ -50,7 +50,10 @@ export default function MeetingVoteCard({ id, vote, among, space }: Props) {
 }
 
 /** Whether a later vote on the same item or amendment has replaced this one. */
-export function isRepeated({ meeting: own, state, endsAt }: ListedVote, among: readonly ListedVote[]): boolean {
+export function isReplacedByLaterVote(
+  { meeting: own, state, endsAt }: ListedVote,
+  among: readonly ListedVote[],
+): boolean {
   return (
     state !== "CANCELED" &&
     among.some(

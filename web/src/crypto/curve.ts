@@ -1,5 +1,5 @@
 // Arithmetic in the Ed25519 group, with the encoding of the Belenios voting protocol; built on @noble/curves. `times`
-// and `ofBase` are safe for secrets. The faster functions with "public" in their names are not.
+// and `timesBase` are safe for secrets. The faster functions with "public" in their names are not.
 import { mulAddUnsafe, ScalarMultiplier } from "@noble/curves/abstract/curve.js";
 import type { EdwardsPoint } from "@noble/curves/abstract/edwards.js";
 import { ed25519 } from "@noble/curves/ed25519.js";
@@ -42,7 +42,7 @@ export function times(point: Point, factor: bigint): Point {
   return scalar === 0n ? ZERO : multiplier.mulCT(point, scalar).p;
 }
 
-export const ofBase = (factor: bigint): Point => times(BASE, factor);
+export const timesBase = (factor: bigint): Point => times(BASE, factor);
 
 /** `point + sign × step` for a secret sign of -1, 0 or 1. It computes all three, and picks one. */
 export function plusSigned(point: Point, step: Point, sign: bigint): Point {
@@ -68,14 +68,14 @@ export const timesPublic = (point: Point, factor: bigint): Point => publicSum([p
 const texts = new WeakMap<Point, string>();
 
 /** The encoding of RFC 8032 as 64 hexadecimal digits, but with the highest byte first. */
-export function write(point: Point): string {
+export function encodePoint(point: Point): string {
   const text = texts.get(point) ?? bytesToHex(point.toBytes().reverse());
   texts.set(point, text);
   return text;
 }
 
 /** Refuses points outside the subgroup of prime order, and non-canonical encodings. */
-export function read(text: unknown): Point {
+export function decodePoint(text: unknown): Point {
   ensure(typeof text === "string" && /^[0-9a-f]{64}$/.test(text), "no point");
   const point = decode(hexToBytes(text).reverse());
   ensure(point.isTorsionFree(), "a point is outside the group");

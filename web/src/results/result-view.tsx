@@ -13,7 +13,7 @@ import { ScoreChart } from "./charts/score-chart";
 import { withShortAmounts } from "./format";
 import { summarizeResult } from "./result-summary";
 import { ResultTable } from "./result-table";
-import { isAsked, ThresholdList } from "./threshold-list";
+import { isThresholdSet, ThresholdList } from "./threshold-list";
 import { describeTurnout, type InHall } from "./turnout";
 import { modelOfResult, type TallyViewModel } from "./view-model";
 
@@ -49,7 +49,7 @@ export function ResultView({ result, rules, decidedBy, scale = {}, paper, hall }
       </div>
       {!result.sealed && !isEmpty && <ResultChart result={result} model={shown} />}
       <p class={turnout.details ? undefined : "quiet small"}>{turnout.sentence}</p>
-      {(hasTable || turnout.details || model.thresholds.some(isAsked)) && (
+      {(hasTable || turnout.details || model.thresholds.some(isThresholdSet)) && (
         <Disclosure title={text("numbers")}>
           {() => (
             <>

@@ -16,7 +16,7 @@ export function formatRequired({ comparison, needed, scale }: ThresholdStatus): 
 }
 
 /** Whether the threshold requires anything. "At least 0" does not. */
-export function isAsked({ needed, comparison }: ThresholdStatus): boolean {
+export function isThresholdSet({ needed, comparison }: ThresholdStatus): boolean {
   return needed > 0n || comparison === "GT";
 }
 
@@ -35,7 +35,7 @@ export function describeThreshold(one: ThresholdStatus, rules: Rules = {}) {
 }
 
 export function ThresholdList({ thresholds, rules }: Pick<TallyViewModel, "thresholds" | "rules">) {
-  const asked = thresholds.filter(isAsked);
+  const asked = thresholds.filter(isThresholdSet);
   return asked.length === 0 ? null : (
     <ul class="needed">
       {asked.map((one) => {

@@ -84,10 +84,10 @@ function needed(rules: Rules, system: string | undefined, scale: WeightScale) {
   return [
     system === "optimistic" && rules.quorum === undefined ? null : quorumSentence(rules.quorum, scale),
     isElection(system, rules)
-      ? rules.approval && text(`each.${rules.approval.base}`, { share: share(rules.approval) })
+      ? rules.approval && text(`each.${rules.approval.base}`, { share: sharePhrase(rules.approval) })
       : approval(rules, system),
-    rules.minimumApproval && text("minimum", { much: weight(rules.minimumApproval, scale) }),
-    rules.veto && text(`veto.${rules.veto.base}`, { share: share(rules.veto) }),
+    rules.minimumApproval && text("minimum", { much: weightPhrase(rules.minimumApproval, scale) }),
+    rules.veto && text(`veto.${rules.veto.base}`, { share: sharePhrase(rules.veto) }),
     rules.approval && rules.method?.secondRound && text("second-round"),
     rules.defaultOption && text(isElection(system, rules) ? "default-option.election" : "default-option"),
     isElection(system, rules)
@@ -118,7 +118,7 @@ export function quorumSentence(rule: Rules["quorum"], scale: WeightScale = {}): 
   if (rule === undefined || rule.amount === "0") {
     return text("quorum.none");
   }
-  return text(`quorum.${rule.base}`, { much: countsPeople(rule) ? people(rule) : weight(rule, scale) });
+  return text(`quorum.${rule.base}`, { much: countsPeople(rule) ? peoplePhrase(rule) : weightPhrase(rule, scale) });
 }
 
 export function countsPeople({ base }: NonNullable<Rules["quorum"]>): boolean {
@@ -132,7 +132,7 @@ function approval({ approval: rule }: Rules, system = "basic"): string | null {
   }
   return rule.base === "FOR_AGAINST" && isMajority(rule)
     ? text("approval.majority")
-    : text(`approval.${rule.base}`, { share: share(rule) });
+    : text(`approval.${rule.base}`, { share: sharePhrase(rule) });
 }
 
 export function isMajority({ comparison, numerator, denominator }: NonNullable<Rules["approval"]>): boolean {
@@ -149,7 +149,7 @@ function ending(rule: Rules["ending"] = {}, scale: WeightScale): (string | false
   const seconds = Number(rule.extensionSeconds ?? 0);
   return [
     seconds > 0 && text("ending.extension", { time: formatDuration(seconds) }),
-    rule.superQuorum && text("ending.super", { much: weight(rule.superQuorum, scale) }),
+    rule.superQuorum && text("ending.super", { much: weightPhrase(rule.superQuorum, scale) }),
     rule.early && text("ending.early"),
     rule.chair && text("ending.chair"),
   ];
@@ -167,21 +167,21 @@ export function delegationSentences(rule: Rules["delegation"], scale: WeightScal
 }
 
 /** "at least 20% of all votes" */
-export function weight(rule: Threshold, scale: WeightScale): string {
+export function weightPhrase(rule: Threshold, scale: WeightScale): string {
   return text(`weight.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, {
     much: formatThreshold(rule, scale),
   });
 }
 
 /** "at least 20% of the members" */
-export function people(rule: Threshold): string {
+export function peoplePhrase(rule: Threshold): string {
   return text(`people.${rule.amount === undefined ? "share" : "amount"}.${rule.comparison}`, {
     much: formatThreshold(rule),
   });
 }
 
 /** "more than 50%" */
-export function share(rule: Threshold): string {
+export function sharePhrase(rule: Threshold): string {
   return text(`share.${rule.comparison}`, { much: formatThreshold(rule) });
 }
 

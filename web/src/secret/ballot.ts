@@ -1,10 +1,10 @@
 // Encrypts a secret ballot with its zero-knowledge proofs, and verifies such ballots, in the Belenios format.
 
 import type { Choice } from "../count/model";
-import { BASE, mod, ofBase, plusSigned, read, write } from "../crypto/curve";
+import { BASE, decodePoint, encodePoint, mod, plusSigned, timesBase } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
-import { type Election, type Question, type SecretVote, sizeOf, ticksOf } from "./election";
+import { ciphertextCount, type Election, type Question, type SecretVote, ticksOf } from "./election";
 import { Masks } from "./masks";
 import {
   addUp,
@@ -52,7 +52,7 @@ export async function encrypt(
 ): Promise<string> {
   const half = (i: number) => sha256Hex(`derive_credential|${election.uuid}|${i}|${credential}`);
   const secret = mod(BigInt(`0x${await half(0)}${await half(1)}`));
-  const signer = write(ofBase(secret));
+  const signer = encodePoint(timesBase(secret));
   const answers: Answer[] = [];
   for (const [i, question] of election.questions.entries()) {
     answers.push(await encryptAnswer(election, signer, question, ticks[i] ?? [], masks));
@@ -98,11 +98,11 @@ export async function checkBallot(
     "no ballot",
   );
   ensure(election_uuid === election.uuid && election_hash === election.fingerprint, "a ballot of another election");
-  await checkSigned(signature.proof, read(credential), `sig|${await fingerprint(JSON.stringify(unsigned))}|`);
+  await checkSigned(signature.proof, decodePoint(credential), `sig|${await fingerprint(JSON.stringify(unsigned))}|`);
   const choices: Ciphertext[][] = [];
   for (const [i, question] of election.questions.entries()) {
     const { individual_proofs, overall_proof, blank_proof, ...answer } = answers[i] as Answer;
-    ensure(answer.choices.length === sizeOf(question), "an answer has the wrong length");
+    ensure(answer.choices.length === ciphertextCount(question), "an answer has the wrong length");
     const own = answer.choices.map(readCiphertext);
     const proofs = [...individual_proofs, overall_proof, blank_proof];
     for (const [j, statement] of statementsOf(election, credential, question, own).entries()) {
@@ -115,7 +115,7 @@ export async function checkBallot(
 
 /** The number of masks needed: one per ciphertext, and one per claim of the statements. */
 function masksFor(question: Question): number {
-  return 3 * sizeOf(question) + question.max - question.min + 1 + (question.blank ? 3 : 0);
+  return 3 * ciphertextCount(question) + question.max - question.min + 1 + (question.blank ? 3 : 0);
 }
 
 /** The statements to prove: each ciphertext is 0 or 1, the number of ticks is allowed, a blank answer has none. */
@@ -125,7 +125,7 @@ function statementsOf(
   { blank, min, max }: Question,
   choices: readonly Ciphertext[],
 ): Disjunction[] {
-  const textOf = ({ alpha, beta }: Ciphertext) => `${write(alpha)},${write(beta)}`;
+  const textOf = ({ alpha, beta }: Ciphertext) => `${encodePoint(alpha)},${encodePoint(beta)}`;
   const voter = `${election.fingerprint}|${signer}`;
   const whole = `${voter}|${choices.map(textOf)}`;
   const size = choices.length;

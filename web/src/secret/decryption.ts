@@ -1,5 +1,5 @@
 // Makes, verifies and combines the trustees' partial decryptions of a secret vote's totals.
-import { invert, minus, ofBase, type Point, read, times, timesPublic, write } from "../crypto/curve";
+import { decodePoint, encodePoint, invert, minus, type Point, times, timesBase, timesPublic } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import type { Election } from "./election";
 import { type Ciphertext, commitment, hashScalar, type Proof, parseScalar, proofFor, randomScalar } from "./proofs";
@@ -8,17 +8,21 @@ import type { Group } from "./trustees";
 /** The encrypted totals of each question. */
 export type Totals = readonly (readonly Ciphertext[])[];
 
-const contextOf = (election: Election, key: Point) => `decrypt|${election.fingerprint}|${write(key)}|`;
+const contextOf = (election: Election, key: Point) => `decrypt|${election.fingerprint}|${encodePoint(key)}|`;
 
 /** Makes a trustee's partial decryption, with a proof for each total that the trustee's key was used. */
 export async function makeDecryption(election: Election, totals: Totals, secret: bigint): Promise<string> {
-  const context = contextOf(election, ofBase(secret));
+  const context = contextOf(election, timesBase(secret));
   const prove = async ({ alpha }: Ciphertext) => {
     const nonce = randomScalar();
-    return proofFor(await hashScalar(`${context}${write(ofBase(nonce))},${write(times(alpha, nonce))}`), nonce, secret);
+    return proofFor(
+      await hashScalar(`${context}${encodePoint(timesBase(nonce))},${encodePoint(times(alpha, nonce))}`),
+      nonce,
+      secret,
+    );
   };
   return JSON.stringify({
-    decryption_factors: totals.map((some) => some.map(({ alpha }) => write(times(alpha, secret)))),
+    decryption_factors: totals.map((some) => some.map(({ alpha }) => encodePoint(times(alpha, secret)))),
     decryption_proofs: await Promise.all(totals.map((some) => Promise.all(some.map(prove)))),
   });
 }
@@ -27,7 +31,7 @@ export async function makeDecryption(election: Election, totals: Totals, secret:
 export function checkDecryption(election: Election, totals: Totals, key: Point, text: string): Promise<Point[]> {
   const { decryption_factors, decryption_proofs } = JSON.parse(text);
   const check = async ({ alpha }: Ciphertext, factor: Point, proof: Proof) => {
-    const commitments = [commitment(proof, key), commitment(proof, factor, alpha)].map(write);
+    const commitments = [commitment(proof, key), commitment(proof, factor, alpha)].map(encodePoint);
     ensure(
       (await hashScalar(contextOf(election, key) + commitments)) === parseScalar(proof.challenge),
       "a false decryption",
@@ -36,7 +40,7 @@ export function checkDecryption(election: Election, totals: Totals, key: Point, 
   };
   return Promise.all(
     totals.flatMap((some, i) =>
-      some.map(async (one, j) => check(one, read(decryption_factors[i][j]), decryption_proofs[i][j])),
+      some.map(async (one, j) => check(one, decodePoint(decryption_factors[i][j]), decryption_proofs[i][j])),
     ),
   );
 }

@@ -3,7 +3,7 @@
 
 import { type Choice, optionNumbers, optionsOf, pointsOf, type Rules } from "../count/model";
 import { canonicalJson } from "../crypto/canonical-json";
-import { type Point, read, write, ZERO } from "../crypto/curve";
+import { decodePoint, encodePoint, type Point, ZERO } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
 import { base58, fingerprint } from "./proofs";
@@ -32,7 +32,7 @@ export interface Election {
 }
 
 /** The number of ciphertexts in an answer to this question. If blank answers are allowed, the first one marks them. */
-export const sizeOf = ({ answers, blank }: Question): number => answers.length + (blank ? 1 : 0);
+export const ciphertextCount = ({ answers, blank }: Question): number => answers.length + (blank ? 1 : 0);
 
 function questionsOf({ rules: { system, method = {} }, choices }: SecretVote): Question[] {
   const options = optionNumbers(choices.length);
@@ -61,8 +61,11 @@ export async function readElection(text: string, vote: SecretVote): Promise<Elec
     questions,
     uuid,
   };
-  ensure(JSON.stringify(expected) === text && public_key !== write(ZERO), "the election is not the one of this vote");
-  return { text, uuid, fingerprint: await fingerprint(text), key: read(public_key), questions, electorateRoot };
+  ensure(
+    JSON.stringify(expected) === text && public_key !== encodePoint(ZERO),
+    "the election is not the one of this vote",
+  );
+  return { text, uuid, fingerprint: await fingerprint(text), key: decodePoint(public_key), questions, electorateRoot };
 }
 
 /** A 0 or 1 for each ciphertext of each question. The choice must be valid. */
@@ -70,7 +73,7 @@ export function ticksOf({ questions }: Election, { system }: Rules, choice: Choi
   return questions.map((question, i) => {
     const ticked =
       system === "score" ? [Number(new Map(pointsOf(choice)).get(i + 1) ?? 0)] : placesOf(question, optionsOf(choice));
-    return Array.from({ length: sizeOf(question) }, (_, place) => (ticked.includes(place) ? 1 : 0));
+    return Array.from({ length: ciphertextCount(question) }, (_, place) => (ticked.includes(place) ? 1 : 0));
   });
 }
 

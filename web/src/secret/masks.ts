@@ -1,6 +1,6 @@
 // Precomputes masks for a secret ballot: ElGamal encryptions of zero. They do not depend on the choice, so they can be
 // made while the voter reads.
-import { ofBase, type Point, times, withTable, write } from "../crypto/curve";
+import { encodePoint, type Point, times, timesBase, withTable } from "../crypto/curve";
 import { type Mask, randomScalar } from "./proofs";
 
 /** Masks for one key. They stay in memory, and each is used once, because reuse would reveal the choice. */
@@ -28,9 +28,9 @@ export class Masks {
 
   #make(): Mask {
     const [random, challenge] = [randomScalar(), randomScalar()];
-    const alpha = ofBase(random);
+    const alpha = timesBase(random);
     // Called for its side effect: it caches the point's encoding.
-    write(alpha);
-    return { random, alpha, beta: times(this.#key, random), challenge, ofChallenge: ofBase(challenge) };
+    encodePoint(alpha);
+    return { random, alpha, beta: times(this.#key, random), challenge, ofChallenge: timesBase(challenge) };
   }
 }

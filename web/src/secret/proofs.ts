@@ -2,18 +2,18 @@
 
 import {
   BASE,
+  decodePoint,
+  encodePoint,
   minus,
   mod,
   ORDER,
-  ofBase,
   type Point,
   plus,
   plusSigned,
   publicSum,
-  read,
   sumOf,
+  timesBase,
   timesPublic,
-  write,
 } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { digest, sha256Hex, toHex } from "../crypto/sha256";
@@ -66,24 +66,24 @@ export function commitment({ challenge, response }: Proof, key: Point, base = BA
 
 export async function sign(secret: bigint, context: string): Promise<Proof> {
   const nonce = randomScalar();
-  return proofFor(await hashScalar(context + write(ofBase(nonce))), nonce, secret);
+  return proofFor(await hashScalar(context + encodePoint(timesBase(nonce))), nonce, secret);
 }
 
 export async function checkSigned(proof: Proof, key: Point, context: string): Promise<void> {
   ensure(
-    (await hashScalar(context + write(commitment(proof, key)))) === parseScalar(proof.challenge),
+    (await hashScalar(context + encodePoint(commitment(proof, key)))) === parseScalar(proof.challenge),
     "a false signature",
   );
 }
 
 export const readCiphertext = ({ alpha, beta }: WrittenCiphertext): Ciphertext => ({
-  alpha: read(alpha),
-  beta: read(beta),
+  alpha: decodePoint(alpha),
+  beta: decodePoint(beta),
 });
 
 export const writeCiphertext = ({ alpha, beta }: Ciphertext): WrittenCiphertext => ({
-  alpha: write(alpha),
-  beta: write(beta),
+  alpha: encodePoint(alpha),
+  beta: encodePoint(beta),
 });
 
 export function addUp(all: readonly Ciphertext[]): Ciphertext {
@@ -119,7 +119,7 @@ function shifted({ random, alpha, beta, challenge, ofChallenge }: Mask, error: b
   // Adding `random` and taking `alpha` off again keeps the factor from being 0 for a true claim.
   return size === 1
     ? plusSigned(beta, ofChallenge, error)
-    : plus(minus(beta, alpha), ofBase(random + error * challenge));
+    : plus(minus(beta, alpha), timesBase(random + error * challenge));
 }
 
 /** Proves a disjunction. A true claim's commitment does not depend on its challenge, so that is chosen last. */
@@ -135,7 +135,8 @@ export async function prove(
     ...masks.take(),
   }));
   const commitments = steps.flatMap((step) => [step.alpha, shifted(step, step.error, step.size)]);
-  const missing = (await hashScalar(context + commitments.map(write))) - total(steps.map((step) => step.challenge));
+  const missing =
+    (await hashScalar(context + commitments.map(encodePoint))) - total(steps.map((step) => step.challenge));
   const truth = steps.find(({ error }) => error === 0n);
   return steps.map((step) => proofFor(mod(step.challenge + (step === truth ? missing : 0n)), step.random, step.secret));
 }
@@ -155,5 +156,5 @@ export async function checkProved(
     return [commitment(proof, sum.alpha), commitment(proof, minus(sum.beta, timesPublic(BASE, BigInt(value))), key)];
   });
   const challenges = mod(total(proofs.map(({ challenge }) => parseScalar(challenge))));
-  ensure((await hashScalar(context + commitments.map(write))) === challenges, "a false proof");
+  ensure((await hashScalar(context + commitments.map(encodePoint))) === challenges, "a false proof");
 }

@@ -1,11 +1,11 @@
 // Verifies the public data of a secret vote (the Belenios file `election.bel`): every key, ballot, sum and decryption.
 
-import { ofBase, type Point, timesPublic, write, ZERO } from "../crypto/curve";
+import { encodePoint, type Point, timesBase, timesPublic, ZERO } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
 import { checkBallot } from "./ballot";
 import { checkDecryption, decrypt, type Totals } from "./decryption";
-import { type Election, readElection, type SecretVote, sizeOf } from "./election";
+import { ciphertextCount, type Election, readElection, type SecretVote } from "./election";
 import { type ChainEvent, readEvents } from "./events";
 import { addUp, type Ciphertext, writeCiphertext } from "./proofs";
 import { checkTrustees, type Group } from "./trustees";
@@ -69,7 +69,7 @@ async function addBallots(
   const unused = new Map<string, string>(JSON.parse(setup.named("credentials")).map((line: string) => line.split(",")));
   const counted: PublicData["counted"] = new Map();
   let tally: Totals = election.questions.map((question) =>
-    new Array<Ciphertext>(sizeOf(question)).fill({ alpha: ZERO, beta: ZERO }),
+    new Array<Ciphertext>(ciphertextCount(question)).fill({ alpha: ZERO, beta: ZERO }),
   );
   for (const { payload } of ballots) {
     onProgress(counted.size / ballots.length);
@@ -88,7 +88,7 @@ function checkTotals({ payload }: ChainEvent, tally: Totals, decrypted: readonly
   const { result } = JSON.parse(payload);
   const totals = tally.map((some, i) => some.map((_, j) => BigInt(result[i][j])));
   const isDecrypted = (total: bigint, i: number) =>
-    total >= 0n && total < 2n ** 53n && write(ofBase(total)) === write(decrypted[i] as Point);
+    total >= 0n && total < 2n ** 53n && encodePoint(timesBase(total)) === encodePoint(decrypted[i] as Point);
   ensure(totals.flat().every(isDecrypted), "a total is not the one that was decrypted");
   return totals;
 }

@@ -1,6 +1,6 @@
 // Checks the public keys of trustees: Belenios 3.3.0, sections 4.5 to 4.7.
 
-import { type Point, plus, read, sumOf, timesPublic, write } from "../crypto/curve";
+import { decodePoint, encodePoint, type Point, plus, sumOf, timesPublic } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { sha256Hex } from "../crypto/sha256";
 import { checkSigned, type Proof } from "./proofs";
@@ -50,7 +50,7 @@ export const seatOf = (size: number, threshold: number, index: number) => ({
 });
 
 /** The message that a trustee signs to confirm the group's members. */
-export const agreementOf = ({ certs }: Ceremony, coefexps: readonly string[]): string =>
+export const agreementMessage = ({ certs }: Ceremony, coefexps: readonly string[]): string =>
   `certs_sig|${JSON.stringify({ certs, coefexps })}`;
 
 /** Verifies that `key` signed the message, and returns the message. Throws otherwise. */
@@ -63,12 +63,12 @@ export async function checkCertificates(threshold: number, sent: readonly Signed
   ensure(threshold >= 1 && threshold <= sent.length, "a group needs more trustees than it has");
   const keys = sent.map(async (cert, i) => {
     const { context, verification, encryption } = JSON.parse(cert.message);
-    await verifiedMessage(read(verification), cert);
+    await verifiedMessage(decodePoint(verification), cert);
     ensure(
       JSON.stringify(context) === JSON.stringify(seatOf(sent.length, threshold, i + 1)),
       "a certificate of another seat",
     );
-    return { verification: read(verification), encryption: read(encryption) };
+    return { verification: decodePoint(verification), encryption: decodePoint(encryption) };
   });
   const certs = sent.map(({ message, signature: { challenge, response } }) => ({
     message,
@@ -86,11 +86,11 @@ export async function checkCoefficients(
 ): Promise<Point[]> {
   const coefexps: string[] = JSON.parse(await verifiedMessage(signer, signed)).coefexps;
   ensure(coefexps.length === ceremony.threshold, "a polynomial has the wrong degree");
-  await verifiedMessage(signer, { message: agreementOf(ceremony, coefexps), signature });
-  return coefexps.map(read);
+  await verifiedMessage(signer, { message: agreementMessage(ceremony, coefexps), signature });
+  return coefexps.map(decodePoint);
 }
 
-export function valueAt(index: number, coefficients: readonly Point[]): Point {
+export function evaluatePolynomial(index: number, coefficients: readonly Point[]): Point {
   return coefficients.reduceRight((value, coefficient) => plus(timesPublic(value, BigInt(index)), coefficient));
 }
 
@@ -108,14 +108,17 @@ export async function checkTrustees(text: string, electionKey: Point): Promise<G
     { threshold: 1, keys: [key], key, certs: [], fingerprint: "" },
     ...(ofSpace ? [await checkGroup(ofSpace[1])] : []),
   ];
-  const all = groups.flatMap(({ keys }) => keys.map(write));
+  const all = groups.flatMap(({ keys }) => keys.map(encodePoint));
   ensure(new Set(all).size === all.length, "a key is listed twice");
-  ensure(write(sumOf(groups.map((group) => group.key))) === write(electionKey), "the key is not that of the trustees");
+  ensure(
+    encodePoint(sumOf(groups.map((group) => group.key))) === encodePoint(electionKey),
+    "the key is not that of the trustees",
+  );
   return groups;
 }
 
 async function checkKey({ pok, public_key }: ProvenKey): Promise<Point> {
-  const key = read(public_key);
+  const key = decodePoint(public_key);
   await checkSigned(pok, key, keyContext(public_key));
   return key;
 }
@@ -139,7 +142,7 @@ async function checkGroup({ threshold, certs, coefexps, signatures, verification
     const proven = verification_keys[i] as Required<ProvenKey>;
     await verifiedMessage(verification, { message: proven.public_key, signature: proven.signature });
     ensure(
-      write(sumOf(polynomials.map((one) => valueAt(i + 1, one)))) === proven.public_key,
+      encodePoint(sumOf(polynomials.map((one) => evaluatePolynomial(i + 1, one)))) === proven.public_key,
       "a share does not fit its group",
     );
     return checkKey(proven);
@@ -149,6 +152,6 @@ async function checkGroup({ threshold, certs, coefexps, signatures, verification
     certs,
     fingerprint: await groupFingerprint(certs),
     keys: await Promise.all(keys),
-    key: sumOf(polynomials.map((one) => valueAt(0, one))),
+    key: sumOf(polynomials.map((one) => evaluatePolynomial(0, one))),
   };
 }

@@ -1,4 +1,4 @@
-import { storedAt } from "../api/client";
+import { offlineCachedAt } from "../api/client";
 import { Icon } from "../components/picture/icon";
 import { RelativeTime } from "../components/text/time";
 import { messages } from "../i18n/messages";
@@ -13,7 +13,7 @@ addEventListener("offline", () => isOnline.set(false));
 /** The banner that says that the app is offline, and how old the cached data is. */
 export function OfflineNotice() {
   const online = useStore(isOnline);
-  const since = useStore(storedAt);
+  const since = useStore(offlineCachedAt);
   return (
     <div role="status">
       {(!online || since) && (

@@ -1,10 +1,10 @@
 // Prefetches the data and the first picture of a page while its code is still loading. Signed-in people get all
 // data of a page with one request.
 import { account } from "../api/account/session";
-import { api, storedAt } from "../api/client";
+import { api, offlineCachedAt } from "../api/client";
 import { providePeople } from "../api/lookups";
 import { cachePendingVotes, cacheVotedFlags } from "../api/my-ballots";
-import { clearPrefetched, prefetch, provide } from "../api/queries";
+import { clearPrefetched, prefetch, provideResponse } from "../api/queries";
 import { provideSummaries } from "../api/summaries";
 import type { ResponseBody, Schemas } from "../api/types";
 import { COVER_SIZES, preloadPicture } from "../components/picture/preload";
@@ -46,7 +46,7 @@ function loadPage(ask: (query: { unread: true | undefined }) => Promise<{ data: 
       (problem) => (isMain && problem.status >= 429 ? Promise.reject(problem) : undefined),
     );
   if (isFirst) {
-    void provide(part("unread"), "/api/v1/notifications", { query: { limit: 1, unread: true } });
+    void provideResponse(part("unread"), "/api/v1/notifications", { query: { limit: 1, unread: true } });
   }
   return part;
 }
@@ -58,15 +58,15 @@ export async function prefetchStart(): Promise<void> {
   }
   const part = loadPage((query) => api.get("/api/v1/pages/start", { query }));
   void part("votes").then((votes) => {
-    if (votes && storedAt.value === null) {
+    if (votes && offlineCachedAt.value === null) {
       cacheVotedFlags(votes.summaries);
       if (!votes.pending.nextCursor) {
         cachePendingVotes(votes.pending);
       }
     }
   });
-  void provide(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
-  await provide(part("votes", true), "/api/v1/users/me/vote-overview");
+  void provideResponse(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
+  await provideResponse(part("votes", true), "/api/v1/users/me/vote-overview");
 }
 
 export async function prefetchProposal({ id = "" }: PageProps["params"]): Promise<void> {
@@ -79,13 +79,15 @@ export async function prefetchProposal({ id = "" }: PageProps["params"]): Promis
     return;
   }
   const part = loadPage((query) => api.get("/api/v1/pages/proposals/{id}", { path, query }));
-  void provide(part("comments"), "/api/v1/proposals/{id}/comments", { path, query: { limit: 50 } });
-  void provide(part("result"), "/api/v1/proposals/{id}/result", { path });
+  void provideResponse(part("comments"), "/api/v1/proposals/{id}/comments", { path, query: { limit: 50 } });
+  void provideResponse(part("result"), "/api/v1/proposals/{id}/result", { path });
   // Ignores a response for another proposal: voters, trustees and auditors identify a vote by its URL.
   const named = part("proposal", true).then((found) => (found?.id === id.toLowerCase() ? found : undefined));
-  const proposal = await provide(named, "/api/v1/proposals/{id}", { path });
+  const proposal = await provideResponse(named, "/api/v1/proposals/{id}", { path });
   if (proposal) {
-    void provide(part("overview"), "/api/v1/spaces/{idOrSlug}/overview", { path: { idOrSlug: proposal.spaceId } });
+    void provideResponse(part("overview"), "/api/v1/spaces/{idOrSlug}/overview", {
+      path: { idOrSlug: proposal.spaceId },
+    });
   }
 }
 
@@ -96,12 +98,12 @@ export async function prefetchSpace({ slug = "" }: PageProps["params"]): Promise
     provideSummaries(part("summaries").then((list) => list?.items));
   }
   const overview = await (part
-    ? provide(part("overview", true), "/api/v1/spaces/{idOrSlug}/overview", { path })
+    ? provideResponse(part("overview", true), "/api/v1/spaces/{idOrSlug}/overview", { path })
     : prefetch("/api/v1/spaces/{idOrSlug}/overview", { path }));
   const space = overview?.space;
   if (space && part) {
-    void provide(part("proposals"), "/api/v1/proposals", { query: { spaceId: space.id, sort: "current" } });
-    void provide(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
+    void provideResponse(part("proposals"), "/api/v1/proposals", { query: { spaceId: space.id, sort: "current" } });
+    void provideResponse(part("meetings"), "/api/v1/meetings", { query: { mine: true } });
   }
   if (space && space.visibility !== "PRIVATE") {
     preloadPicture(space.cover, COVER_SIZES);

@@ -3,7 +3,7 @@
 import { deviceStorage } from "../storage";
 
 /** The values kept under a name, the newest first. */
-export function kept(name: string): string[] {
+export function storedValues(name: string): string[] {
   try {
     return JSON.parse(deviceStorage.getItem(`trustee/${name}`) ?? "[]");
   } catch {
@@ -11,6 +11,9 @@ export function kept(name: string): string[] {
   }
 }
 
-export function keep(name: string, value: string): void {
-  deviceStorage.setItem(`trustee/${name}`, JSON.stringify([value, ...kept(name).filter((one) => one !== value)]));
+export function storeValue(name: string, value: string): void {
+  deviceStorage.setItem(
+    `trustee/${name}`,
+    JSON.stringify([value, ...storedValues(name).filter((one) => one !== value)]),
+  );
 }

@@ -4,7 +4,7 @@ import { api } from "../api/client";
 import { Archive } from "../audit/verify/files/archive";
 import type { ShownVote } from "../audit/verify/records";
 import { verifyVote } from "../audit/verify/verify-vote";
-import { ofBase, write } from "../crypto/curve";
+import { encodePoint, timesBase } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { makeDecryption } from "../secret/decryption";
 import type { TrusteeKeys } from "./trustee-code";
@@ -16,10 +16,10 @@ const OPEN_WITHIN_MS = 15 * 86_400_000;
 const PAPER_WITHIN_MS = 14 * 86_400_000;
 
 /** Why the device refuses to decrypt. Each has a text `refused.<name>`. */
-export type Refusal = "checks" | "log" | "group" | "time" | "few" | "twice";
+export type DecryptionRefusal = "checks" | "log" | "group" | "time" | "few" | "twice";
 
 export type Opening =
-  | { refusal: Refusal }
+  | { refusal: DecryptionRefusal }
   /** The log is signed by another key than the one that the trustee knows. */
   | { newKey: string }
   /** All checks passed. The page shows the number of ballots before the trustee calls `send`. */
@@ -49,7 +49,9 @@ export async function checkOpening(
   const { signer, isSealed, group } = read;
   const { trustees, election, tally, tallyHash, counted } = read.secret;
   const isOwn =
-    trustees && keys.isIn(trustees) && trustees.keys.some((key) => write(key) === write(ofBase(share.secret)));
+    trustees &&
+    keys.isIn(trustees) &&
+    trustees.keys.some((key) => encodePoint(key) === encodePoint(timesBase(share.secret)));
   if (!group || !isOwn || (memory.group ?? group) !== group) {
     return { refusal: "group" };
   }

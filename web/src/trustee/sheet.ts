@@ -2,7 +2,7 @@
 // docs/formats/secret-ballots.md.
 
 import { BASE58, base58 } from "../secret/proofs";
-import { keep, kept } from "./device-store";
+import { storedValues, storeValue } from "./device-store";
 import { TrusteeMemory } from "./trustee-memory";
 
 const BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -12,7 +12,7 @@ const BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 const MAX_OPENED = 10;
 
 /** A recovery sheet: the trustee's code (a seed of 22 characters), and the facts that the device remembered. */
-export interface Sheet {
+export interface TrusteeSheet {
   code: string;
   facts: readonly string[];
 }
@@ -36,7 +36,7 @@ export function sheetLink(origin: string, code: string): string {
 }
 
 /** Reads a typed code, the link of a sheet, or the whole text of one; null if it has no code. */
-export function readSheet(text: string): Sheet | null {
+export function readSheet(text: string): TrusteeSheet | null {
   const [, linked, facts = ""] = /\/trustee#([0-9A-Z]{26})((?:\.[gko][0-9a-f]+)*)/.exec(text) ?? [];
   const code = (linked ?? text)
     .split(/[\r\n]/)
@@ -53,7 +53,7 @@ const digitsIn = (typed: string) =>
     .replaceAll("O", "0");
 
 /** Whether someone has typed at least the first four characters of a code. */
-export const beginsWith = (code: string, typed: string): boolean =>
+export const isStartOfCode = (code: string, typed: string): boolean =>
   digitsIn(typed).length >= 4 && toBase32(code).startsWith(digitsIn(typed));
 
 function codeIn(line: string): string | null {
@@ -66,10 +66,13 @@ function codeIn(line: string): string | null {
 }
 
 /** Keeps a sheet on this device. Without an account, it is tried for every account that signs in here. */
-export function keepSheet({ code, facts }: Sheet, userId = "guest"): void {
-  keep(`codes/${userId}`, code);
+export function storeSheet({ code, facts }: TrusteeSheet, userId = "guest"): void {
+  storeValue(`codes/${userId}`, code);
   new TrusteeMemory(code).restore(facts);
 }
 
 /** The codes that this device has for an account. */
-export const codesOf = (userId: string): string[] => [...kept(`codes/${userId}`), ...kept("codes/guest")];
+export const storedCodesOf = (userId: string): string[] => [
+  ...storedValues(`codes/${userId}`),
+  ...storedValues("codes/guest"),
+];

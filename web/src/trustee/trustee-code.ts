@@ -1,28 +1,28 @@
 // Derives a trustee's keys from their secret 22-character code, and builds their message for each round of the
 // distributed key generation (the ceremony): certificate, polynomial and share.
 
-import { minus, mod, ofBase, type Point, plus, read, times, write } from "../crypto/curve";
+import { decodePoint, encodePoint, minus, mod, type Point, plus, times, timesBase } from "../crypto/curve";
 import { ensure } from "../crypto/invalid-proof";
 import { digest, fromHex, toHex } from "../crypto/sha256";
 import { base58, hashScalar, type Proof, parseScalar, randomScalar, sign } from "../secret/proofs";
 import {
-  agreementOf,
+  agreementMessage,
   type Ceremony,
   checkCertificates,
   checkCoefficients,
+  evaluatePolynomial,
   type Group,
   groupFingerprint,
   keyContext,
   type SignedMessage,
   seatOf,
   signedContext,
-  valueAt,
   verifiedMessage,
 } from "../secret/trustees";
 import { TrusteeMemory } from "./trustee-memory";
 
 /** The group as the API shows it, and the trustee's seat in it, from 1. */
-export interface Place {
+export interface TrusteeSeat {
   index: number;
   size: number;
   threshold: number;
@@ -37,7 +37,7 @@ interface Polynomial {
   signature: Proof;
 }
 
-export const newCode = (): string => base58(randomScalar());
+export const newTrusteeCode = (): string => base58(randomScalar());
 
 export class TrusteeKeys {
   private constructor(
@@ -51,37 +51,40 @@ export class TrusteeKeys {
   }
 
   /** Whether the certificate at the trustee's position was made with this code. */
-  isOf({ certificates, index }: Place): boolean {
+  isOf({ certificates, index }: TrusteeSeat): boolean {
     return this.isIn({ certs: certificates.slice(index - 1, index).map((one) => JSON.parse(one)) });
   }
 
   isIn({ certs }: Pick<Group, "certs">): boolean {
-    return certs.some(({ message }) => JSON.parse(message).verification === write(ofBase(this.signing)));
+    return certs.some(({ message }) => JSON.parse(message).verification === encodePoint(timesBase(this.signing)));
   }
 
-  async certificate({ size, threshold, index }: Place): Promise<string> {
+  async certificate({ size, threshold, index }: TrusteeSeat): Promise<string> {
     ensure(
       Number.isInteger(size) && [threshold, index].every((one) => Number.isInteger(one) && one >= 1 && one <= size),
       "the group has no such seat",
     );
     ensure(threshold * 2 > size, "two halves of the group could each open other totals");
-    const keys = { verification: write(ofBase(this.signing)), encryption: write(ofBase(this.receiving)) };
+    const keys = {
+      verification: encodePoint(timesBase(this.signing)),
+      encryption: encodePoint(timesBase(this.receiving)),
+    };
     return JSON.stringify(await this.sign(JSON.stringify({ context: seatOf(size, threshold, index), ...keys })));
   }
 
   /** Makes a secret polynomial, and encrypts its value for each trustee to that trustee's key. */
-  async polynomial(place: Place): Promise<string> {
+  async polynomial(place: TrusteeSeat): Promise<string> {
     const ceremony = await this.ceremonyOf(place);
     const coefficients = Array.from({ length: place.threshold }, randomScalar);
-    const coefexps = coefficients.map((one) => write(ofBase(one)));
+    const coefexps = coefficients.map((one) => encodePoint(timesBase(one)));
     const at = (index: number) => String(mod(coefficients.reduceRight((value, one) => value * BigInt(index) + one)));
     const sent: Polynomial = {
-      polynomial: await this.send(ofBase(this.receiving), { polynomial: coefficients.map(String) }),
+      polynomial: await this.send(timesBase(this.receiving), { polynomial: coefficients.map(String) }),
       secrets: await Promise.all(
         ceremony.keys.map(({ encryption }, i) => this.send(encryption, { secret: at(i + 1) })),
       ),
       coefexps: await this.sign(JSON.stringify({ coefexps })),
-      signature: (await this.sign(agreementOf(ceremony, coefexps))).signature,
+      signature: (await this.sign(agreementMessage(ceremony, coefexps))).signature,
     };
     return JSON.stringify(sent);
   }
@@ -90,24 +93,27 @@ export class TrusteeKeys {
    * Computes the trustee's key share: the sum of the received values. The server stores it encrypted, along with the
    * log key.
    */
-  async share(place: Place, logKey: string): Promise<string> {
+  async share(place: TrusteeSeat, logKey: string): Promise<string> {
     const ceremony = await this.ceremonyOf(place);
     let share = 0n;
     for (const [i, { verification }] of ceremony.keys.entries()) {
       const { secrets, coefexps, signature }: Polynomial = JSON.parse(place.polynomials[i] ?? "");
       const coefficients = await checkCoefficients(ceremony, verification, coefexps, signature);
       const value = parseScalar((await this.receive(verification, secrets[place.index - 1] ?? "")).secret);
-      ensure(write(ofBase(value)) === write(valueAt(place.index, coefficients)), "a trustee has sent a wrong secret");
+      ensure(
+        encodePoint(timesBase(value)) === encodePoint(evaluatePolynomial(place.index, coefficients)),
+        "a trustee has sent a wrong secret",
+      );
       share = mod(share + value);
     }
-    const key = write(ofBase(share));
+    const key = encodePoint(timesBase(share));
     ensure((this.memory.logKey ?? logKey) === logKey, "this code has finished under another key of the log");
     // The server could present a second share's proof as its own, and so cancel this trustee's part of the key.
     ensure(this.memory.logKey === undefined || this.memory.shareKey === key, "this code has made another share");
     this.memory.rememberShareKey(key);
     this.memory.rememberLogKey(logKey);
     return JSON.stringify({
-      private_key: await this.send(ofBase(this.receiving), { log_key: logKey, decryption_key: String(share) }),
+      private_key: await this.send(timesBase(this.receiving), { log_key: logKey, decryption_key: String(share) }),
       public_key: {
         pok: await sign(share, keyContext(key)),
         public_key: key,
@@ -118,12 +124,12 @@ export class TrusteeKeys {
 
   /** Decrypts a stored share to its secret and, if present, the log key. Rejects if it belongs to another code. */
   async open(share: string): Promise<{ secret: bigint; logKey: string | undefined }> {
-    const { decryption_key, log_key } = await this.receive(ofBase(this.signing), share);
+    const { decryption_key, log_key } = await this.receive(timesBase(this.signing), share);
     return { secret: parseScalar(decryption_key), logKey: log_key };
   }
 
   /** Verifies the group's certificates and stores its fingerprint, because a code may take part in only one group. */
-  private async ceremonyOf(place: Place): Promise<Ceremony> {
+  private async ceremonyOf(place: TrusteeSeat): Promise<Ceremony> {
     ensure(this.isOf(place) && place.certificates.length === place.size, "the certificates are of another group");
     const ceremony = await checkCertificates(
       place.threshold,
@@ -140,25 +146,32 @@ export class TrusteeKeys {
   }
 
   private async send(recipient: Point, message: object): Promise<string> {
-    const signed = await this.sign(JSON.stringify({ recipient: write(recipient), message: JSON.stringify(message) }));
-    const [random, key] = [randomScalar(), ofBase(randomScalar())];
-    const alpha = write(ofBase(random));
+    const signed = await this.sign(
+      JSON.stringify({ recipient: encodePoint(recipient), message: JSON.stringify(message) }),
+    );
+    const [random, key] = [randomScalar(), timesBase(randomScalar())];
+    const alpha = encodePoint(timesBase(random));
     const data = await aes("encrypt", key, alpha, bytesOf(JSON.stringify(signed)));
     return JSON.stringify({
       algorithm: "AES-GCM",
       alpha,
-      beta: write(plus(times(recipient, random), key)),
+      beta: encodePoint(plus(times(recipient, random), key)),
       data: toHex(data),
     });
   }
 
   private async receive(sender: Point, encrypted: string): Promise<Record<string, string | undefined>> {
     const { alpha, beta, data } = JSON.parse(encrypted);
-    const plain = await aes("decrypt", minus(read(beta), times(read(alpha), this.receiving)), alpha, fromHex(data));
+    const plain = await aes(
+      "decrypt",
+      minus(decodePoint(beta), times(decodePoint(alpha), this.receiving)),
+      alpha,
+      fromHex(data),
+    );
     const { recipient, message } = JSON.parse(
       await verifiedMessage(sender, JSON.parse(new TextDecoder().decode(plain))),
     );
-    ensure(recipient === write(ofBase(this.receiving)), "a message is for another trustee");
+    ensure(recipient === encodePoint(timesBase(this.receiving)), "a message is for another trustee");
     return JSON.parse(message);
   }
 }
@@ -173,6 +186,8 @@ async function aes(
 ): Promise<Uint8Array> {
   // compat api.Crypto.subtle: the pages of trustees ask canHash() first.
   const { subtle } = crypto;
-  const key = await subtle.importKey("raw", await digest(bytesOf(`key|${write(point)}`)), "AES-GCM", false, [use]);
+  const key = await subtle.importKey("raw", await digest(bytesOf(`key|${encodePoint(point)}`)), "AES-GCM", false, [
+    use,
+  ]);
   return new Uint8Array(await subtle[use]({ name: "AES-GCM", iv: await digest(bytesOf(`iv|${alpha}`)) }, key, input));
 }

@@ -1,7 +1,7 @@
 // The facts that a trustee's device stores with their code: the group's fingerprint, the public log's key, and the
 // totals that it has decrypted ("opened"). Each is a letter and hex digits, as on the recovery sheet:
 // docs/formats/secret-ballots.md.
-import { keep, kept } from "./device-store";
+import { storedValues, storeValue } from "./device-store";
 
 export class TrusteeMemory {
   private readonly name: string;
@@ -12,7 +12,7 @@ export class TrusteeMemory {
 
   /** The newest first. */
   get facts(): string[] {
-    return kept(this.name);
+    return storedValues(this.name);
   }
 
   /** The fingerprint of the list of trustees that this code has signed. */
@@ -26,19 +26,19 @@ export class TrusteeMemory {
 
   /** The public key of the share that this device has made. It is not on the sheet. */
   get shareKey(): string | undefined {
-    return kept(`${this.name}/share`)[0];
+    return storedValues(`${this.name}/share`)[0];
   }
 
   rememberShareKey(key: string): void {
-    keep(`${this.name}/share`, key);
+    storeValue(`${this.name}/share`, key);
   }
 
   rememberGroup(fingerprint: string): void {
-    keep(this.name, `g${fingerprint}`);
+    storeValue(this.name, `g${fingerprint}`);
   }
 
   rememberLogKey(fingerprint: string): void {
-    keep(this.name, `k${fingerprint}`);
+    storeValue(this.name, `k${fingerprint}`);
   }
 
   hasOpenedOther(proposalId: string, tallyHash: string): boolean {
@@ -46,18 +46,18 @@ export class TrusteeMemory {
     return (
       this.facts.some((fact) => fact.startsWith(own.slice(0, 9)) && fact !== own) ||
       // Earlier versions of the app stored this per vote.
-      kept(`opened/${proposalId}`).some((hash) => hash !== tallyHash)
+      storedValues(`opened/${proposalId}`).some((hash) => hash !== tallyHash)
     );
   }
 
   rememberOpened(proposalId: string, tallyHash: string): void {
-    keep(this.name, openedFact(proposalId, tallyHash));
+    storeValue(this.name, openedFact(proposalId, tallyHash));
   }
 
   /** Imports the facts of a sheet. The device's own group and log key are newer, so they are kept. */
   restore(facts: readonly string[]): void {
     for (const fact of facts.filter((one) => one.startsWith("o") || this.newest(one.charAt(0)) === undefined)) {
-      keep(this.name, fact);
+      storeValue(this.name, fact);
     }
   }
 

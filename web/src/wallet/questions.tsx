@@ -36,7 +36,7 @@ export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<Insta
   );
 }
 
-export const offerApps = () => showDialog("apps", () => <AppLinks />);
+export const offerWalletApps = () => showDialog("apps", () => <AppLinks />);
 
 export async function confirmChain(id: number, reason: "why" | "refused"): Promise<boolean> {
   const [chain, text] = await Promise.all([chainName(id), loadText()]);

@@ -1,7 +1,7 @@
 // Converts the displayed proposal and the voter's choice to the canonical form that the wallet signs.
 import type { Schemas } from "../api/types";
 import { BALLOT_KINDS } from "../ballots/kinds";
-import { hasRightSides } from "../ballots/sides";
+import { hasStandardSideLabels } from "../ballots/sides";
 import { type Choice, isEncrypted, ranksOf, type VotingSystem } from "../count/model";
 import { canonicalJson } from "../crypto/canonical-json";
 import { sha256Hex } from "../crypto/sha256";
@@ -16,7 +16,7 @@ export type ShownProposal = Pick<
 
 export async function signedVoteOf(proposal: ShownProposal): Promise<SignedVote> {
   const { id, spaceId, title, body, choices, rules, actions, startsAt } = proposal;
-  if (!rules?.token || !startsAt || !hasRightSides(proposal)) {
+  if (!rules?.token || !startsAt || !hasStandardSideLabels(proposal)) {
     throw new WalletError("wallet-other-message");
   }
   const contentHash = await contentHashOf({

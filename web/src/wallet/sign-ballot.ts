@@ -15,7 +15,7 @@ import type { Wallet } from "./wallet";
 type UnsignedBallot = Omit<SignedBallot, "signed">;
 
 /** The state left by this wallet's earlier attempts. */
-export interface Attempts {
+export interface EarlierAttempts {
   /** The revision of the receipt that this browser keeps; 0 if none. */
   stored: number;
   /** The error response to the last attempt, if any. */
@@ -32,7 +32,7 @@ export async function signBallot(
   wallet: Wallet,
   proposal: ShownProposal,
   made: UnsignedBallot,
-  { stored, refusal }: Attempts,
+  { stored, refusal }: EarlierAttempts,
 ): Promise<SignedBallot | null> {
   const { ballot, typedAs, offered } = await build(wallet.address, proposal, made);
   const revisionFromError = refusal?.code === "wrong-revision" ? checkedRevision(refusal.extensions["revision"]) : null;

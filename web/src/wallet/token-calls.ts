@@ -20,7 +20,7 @@ const call = (token: Token, selector: string, address: string) => ({
 });
 
 /** Whether weight that is delegated to this lower-case address could ever be cast. */
-export function canVote(token: Token, address: string): boolean {
+export function canAddressVote(token: Token, address: string): boolean {
   return ![ZERO_ADDRESS, token.contract, ...token.excluded].includes(address);
 }
 
@@ -30,7 +30,7 @@ export const selectChain = (wallet: Wallet, token: Token) => switchChain(wallet,
 export async function isWeightless(wallet: Wallet, token: Token): Promise<boolean> {
   const word = `${await read(wallet, token, "eth_call", [call(token, BALANCE_OF, wallet.address), "latest"])}`;
   const least = (BigInt(token.minimum) || 1n) * 10n ** (BigInt(token.decimals) - BigInt(token.weightDecimals));
-  return !canVote(token, wallet.address) || (/^0x[\da-f]{64}$/i.test(word) && BigInt(word) < least);
+  return !canAddressVote(token, wallet.address) || (/^0x[\da-f]{64}$/i.test(word) && BigInt(word) < least);
 }
 
 /** Returns the transaction's hash. */
@@ -50,7 +50,7 @@ export async function readDelegate(wallet: Wallet, token: Token): Promise<string
   return delegate === ZERO_ADDRESS ? wallet.address : delegate;
 }
 
-export async function hasFailed(wallet: Wallet, token: Token, hash: string): Promise<boolean> {
+export async function hasTransactionFailed(wallet: Wallet, token: Token, hash: string): Promise<boolean> {
   const receipt = await read(wallet, token, "eth_getTransactionReceipt", [hash]);
   return (receipt as { status?: unknown } | null)?.status === "0x0";
 }

@@ -6,7 +6,7 @@ import { deviceStorage } from "../storage";
 import { Store } from "../store";
 import { type InstalledWallet, installedWallets } from "./discovery";
 import { type Provider, request, WalletError } from "./provider";
-import { chooseWallet, offerApps } from "./questions";
+import { chooseWallet, offerWalletApps } from "./questions";
 import { isInSafe } from "./safe/frame";
 
 export interface Wallet {
@@ -53,7 +53,7 @@ export async function connect(): Promise<Wallet> {
   }
   const installed = installedWallets();
   if (installed.length === 0) {
-    await offerApps();
+    await offerWalletApps();
     throw new WalletError("no-wallet");
   }
   const chosen = installed.length === 1 ? installed[0] : await chooseWallet(installed);

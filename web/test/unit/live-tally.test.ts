@@ -40,10 +40,10 @@ beforeEach(() => {
 });
 
 async function watchAll() {
-  const { watch } = await import("../../src/api/live-tally");
+  const { watchTally } = await import("../../src/api/live-tally");
   const seen: number[] = [];
   const problems: string[] = [];
-  await watch(
+  await watchTally(
     "1",
     ({ ballots }: Schemas["TallyView"]) => seen.push(ballots),
     ({ code }) => problems.push(code),

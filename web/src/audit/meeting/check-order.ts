@@ -4,7 +4,7 @@ import type { Findings } from "../verify/findings";
 import { type LoggedRecord, microsOf } from "../verify/records";
 import { CLOCK_ERROR } from "./journal";
 import { isCorrection } from "./notices";
-import { breachOf, type Ending, type Step } from "./order";
+import { breachOf, type MeetingStep, type StepEnding } from "./order";
 
 /**
  * One vote in the log. `published`, `frozen` (its electorate) and `ended` are log positions. The times are epoch
@@ -14,14 +14,14 @@ export interface VoteLogSpan {
   published: number;
   frozen: number;
   ended: number;
-  ending: Ending;
+  ending: StepEnding;
   startsAt: number;
   heldAt: number | null;
   /** False if it was logged by an older version, which did not keep this order across shards. */
   isCurrent: boolean;
 }
 
-export function spanOf(records: readonly LoggedRecord[], { positions }: Entries, ending: Ending): VoteLogSpan {
+export function spanOf(records: readonly LoggedRecord[], { positions }: Entries, ending: StepEnding): VoteLogSpan {
   const first = (wanted: string) => records.find(({ fields: { kind } }) => kind === wanted);
   const positionOf = (kind: string) => positions[first(kind)?.number ?? -1] ?? Infinity;
   const { startsAt, heldAt } = first("PUBLISHED")?.fields ?? {};
@@ -66,7 +66,7 @@ function stepsOf(
   fields: LoggedRecord["fields"],
   position: number,
   votes: ReadonlyMap<string, VoteLogSpan>,
-): [number, Step][] {
+): [number, MeetingStep][] {
   const [itemId, voteId] = [String(fields.itemId), String(fields.voteId)];
   if (fields.kind === "OPENED") {
     const vote = votes.get(voteId);
@@ -78,7 +78,7 @@ function stepsOf(
         ]
       : [];
   }
-  const step = new Map<unknown, Step>([
+  const step = new Map<unknown, MeetingStep>([
     ["NOTICE", isCorrection(fields) ? { kind: "corrected" } : { kind: "notice", isPostal: fields.form === "POSTAL" }],
     ["OFFICERS", { kind: "officers" }],
     ["AMENDED", { kind: "amended", itemId }],

@@ -3,8 +3,8 @@
 import { shareOfMembers, without, withProxyGivers } from "../statement/officer-shares";
 import type { DeskMembers, DeskShares } from "../statement/statement";
 import type { MeetingVote } from "../verify/meeting/attendance";
-import { microsOf, textsOf } from "../verify/records";
-import { inOrder, type Journal, type JournalLine, linesInEffect, periodOf, replayJournal } from "./journal";
+import { microsOf, stringsOf } from "../verify/records";
+import { type Journal, type JournalLine, linesInEffect, linesInEffectOrder, periodOf, replayJournal } from "./journal";
 
 export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const { records, own, flows, voters, ownVoters, senders } = vote;
@@ -14,7 +14,7 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
   const notCarriedOver = journalAtRecord("ELECTORATE", ({ carriedFrom }) => !carriedFrom);
   const lastProxyLines = lastLines(notCarriedOver, start, ["PROXY", "PROXY_ENDED"]);
   const lastInOrOutLines = lastLines(journalAtRecord("ATTENDED"), end, ["IN", "OUT"]);
-  const inPerson = new Set(textsOf(records.first("ATTENDED").inPerson));
+  const inPerson = new Set(stringsOf(records.first("ATTENDED").inPerson));
   const holders = replayJournal(journalAtRecord("ELECTORATE"), start).proxies;
   const givers = flows.map(({ via: [giver = ""] }) => giver);
   const lapsed = without(holders.keys(), [...voters, ...givers]);
@@ -39,8 +39,8 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
     ["undone", [...withProxyGivers(vote, undone)]],
   ] as const;
 
-  const online = without(voters, textsOf(records.first("PAPER").voters));
-  const sentOnline = without(senders, textsOf(records.first("PAPER").voters));
+  const online = without(voters, stringsOf(records.first("PAPER").voters));
+  const sentOnline = without(senders, stringsOf(records.first("PAPER").voters));
   const there = (lines: Journal) =>
     [...sentOnline, ...replayJournal(lines, start, end).there].filter((id) => own.has(id));
   const presentAtEnd = there(journalAtRecord("ATTENDED", ({ at }) => microsOf(at) <= end));
@@ -72,7 +72,7 @@ export function deskShares(vote: MeetingVote, journal: Journal): DeskMembers {
 
 /** Each member's last line of these kinds. */
 function lastLines(journal: Journal, until: number, kinds: readonly string[]): Journal {
-  const lines = inOrder(journal, until).filter(({ kind }) => kinds.includes(kind));
+  const lines = linesInEffectOrder(journal, until).filter(({ kind }) => kinds.includes(kind));
   return [...new Map(lines.map((line) => [line.memberId, line])).values()];
 }
 

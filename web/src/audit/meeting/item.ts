@@ -6,9 +6,9 @@ import { sha256Hex } from "../../crypto/sha256";
 import type { Remark } from "../statement/statement";
 import type { Findings } from "../verify/findings";
 import type { MeetingVote } from "../verify/meeting/attendance";
-import { type ShownVote, textsOf } from "../verify/records";
-import type { Fields } from "./logged";
-import { followsFrom, standingAfter } from "./second-round";
+import { type ShownVote, stringsOf } from "../verify/records";
+import type { RecordFields } from "./logged";
+import { isRunoffOf, runoffOptionsOf } from "./second-round";
 
 const textHashOf = async ({ title, body }: ShownVote, choices: readonly string[]) =>
   sha256Hex(canonicalJson({ title, bodyHash: await sha256Hex(body), choices }));
@@ -33,7 +33,7 @@ export class AgendaItemCheck {
    * @param number its position on the notice's agenda, from 1
    */
   constructor(
-    private readonly noticed: Fields | null,
+    private readonly noticed: RecordFields | null,
     private readonly findings: Findings,
     readonly number: number | null = null,
   ) {
@@ -55,7 +55,7 @@ export class AgendaItemCheck {
   }
 
   /** Checks and records a vote that has a result. */
-  async voted(opened: Fields, vote: MeetingVote): Promise<void> {
+  async voted(opened: RecordFields, vote: MeetingVote): Promise<void> {
     const { shown, notes } = vote;
     this.require(this.accepted === null);
     this.require(!("baseHash" in opened && "secondRoundOf" in opened));
@@ -66,7 +66,7 @@ export class AgendaItemCheck {
     } else if ("secondRoundOf" in opened) {
       question = String(opened.secondRoundOf);
       const first = this.firstRound?.shown;
-      this.require(first?.id === question && followsFrom(first, shown));
+      this.require(first?.id === question && isRunoffOf(first, shown));
       this.hasSecondRound = true;
       notes.add("second-round");
     } else {
@@ -89,7 +89,7 @@ export class AgendaItemCheck {
   }
 
   /** Checks and records a change of the item's text, made by an amendment that passed or by the chair. */
-  amended({ oldHash, newHash, voteId, by }: Fields, chair: unknown): void {
+  amended({ oldHash, newHash, voteId, by }: RecordFields, chair: unknown): void {
     this.requireText(String(oldHash));
     this.require(!(voteId && by) && this.accepted === (voteId ? `${voteId} ${newHash}` : null));
     this.findings.require(!!voteId || (!!by && by === chair), "officers");
@@ -101,7 +101,7 @@ export class AgendaItemCheck {
   /** Runs the final checks. Returns the item's title if the notice announced a vote that has no result. */
   finish(): string[] {
     this.require(this.accepted === null);
-    if (this.firstRound && !this.hasSecondRound && standingAfter(this.firstRound.shown).length > 0) {
+    if (this.firstRound && !this.hasSecondRound && runoffOptionsOf(this.firstRound.shown).length > 0) {
       this.firstRound.notes.add("round-due");
     }
     return this.firstRound === null && this.noticed?.textHash ? [String(this.noticed.title)] : [];
@@ -113,7 +113,7 @@ export class AgendaItemCheck {
     if (this.noticed && !this.notes.has("amended") && !this.notes.has("by-chair")) {
       this.require(
         this.noticed.title === vote.title &&
-          canonicalJson(textsOf(this.noticed.choices)) === canonicalJson(vote.choices),
+          canonicalJson(stringsOf(this.noticed.choices)) === canonicalJson(vote.choices),
       );
     }
     this.rulesHash ??= result.rulesHash;
@@ -124,8 +124,8 @@ export class AgendaItemCheck {
     }
   }
 
-  private async amendment({ baseHash, newChoices }: Fields, vote: ShownVote): Promise<string> {
-    const newHash = await textHashOf(vote, textsOf(newChoices));
+  private async amendment({ baseHash, newChoices }: RecordFields, vote: ShownVote): Promise<string> {
+    const newHash = await textHashOf(vote, stringsOf(newChoices));
     this.requireText(String(baseHash));
     this.require(newHash !== baseHash);
     this.require(

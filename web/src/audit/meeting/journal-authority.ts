@@ -2,12 +2,12 @@
 import type { Findings } from "../verify/findings";
 import { microsOf } from "../verify/records";
 import type { Journal, JournalLine } from "./journal";
-import type { Fields } from "./logged";
+import type { RecordFields } from "./logged";
 
 /** @param notices the notice, and then its corrections */
 export function checkJournalAuthors(
   journal: Journal,
-  notices: readonly Fields[],
+  notices: readonly RecordFields[],
   officers: ReadonlySet<unknown>,
   findings: Findings,
 ): void {
@@ -52,10 +52,10 @@ function mayEnter({ kind, memberId, by, confirmedBy }: JournalLine, officers: Re
 const mayUndo = (undo: JournalLine, { by, memberId, confirmedBy }: JournalLine, officers: ReadonlySet<unknown>) =>
   officers.has(undo.by) && (by !== memberId || confirmedBy !== null || undo.by === by);
 
-const isCarriedOver = ({ kind, at, heldAt }: JournalLine, [first]: readonly Fields[]) =>
+const isCarriedOver = ({ kind, at, heldAt }: JournalLine, [first]: readonly RecordFields[]) =>
   kind === "PROXY" && heldAt === null && microsOf(at) <= microsOf(String(first?.at));
 
-const isPostponement = (line: JournalLine, notices: readonly Fields[]) =>
+const isPostponement = (line: JournalLine, notices: readonly RecordFields[]) =>
   notices.some(
     ({ at, startsAt }, i) =>
       i > 0 && startsAt !== notices[i - 1]?.startsAt && microsOf(String(at)) === microsOf(line.at),

@@ -1,8 +1,8 @@
 // Replays a meeting's journal (its log of attendance and proxies), and checks each vote against it.
 
 import type { Findings } from "../verify/findings";
-import { type MeetingVote, namesExactly } from "../verify/meeting/attendance";
-import { microsOf, textsOf } from "../verify/records";
+import { listsExactly, type MeetingVote } from "../verify/meeting/attendance";
+import { microsOf, stringsOf } from "../verify/records";
 
 /** Tolerance in microseconds: server clocks differ, and a line is stored shortly after its timestamp. */
 export const CLOCK_ERROR = 60e6;
@@ -46,7 +46,7 @@ export function shownLines(file: Journal) {
 const timeOf = ({ at, heldAt }: PlainLine) => microsOf(heldAt ?? at);
 
 /** The lines that have taken effect by a time, in that order. */
-export const inOrder = (journal: readonly PlainLine[], until: number): (PlainLine & { time: number })[] =>
+export const linesInEffectOrder = (journal: readonly PlainLine[], until: number): (PlainLine & { time: number })[] =>
   journal
     .map((line) => ({ ...line, time: timeOf(line) }))
     .filter(({ time }) => time <= until)
@@ -60,7 +60,7 @@ export function replayJournal(
 ): { there: Set<string>; proxies: Map<string, string> } {
   const there = new Set<string>();
   const proxies = new Map<string, string>();
-  for (const { kind, memberId, holderId, time } of inOrder(journal, to)) {
+  for (const { kind, memberId, holderId, time } of linesInEffectOrder(journal, to)) {
     if (kind === "IN") {
       there.add(memberId);
     } else if (kind === "OUT" && time <= from) {
@@ -96,7 +96,7 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
   const { there } = replayJournal(linesInEffect(atEnd), start, end);
   checkProxies(vote, proxies, isPostal, findings);
   findings.require(
-    namesExactly(records.first("ATTENDED").inPerson, new Set([...there, ...senders].filter((id) => own.has(id)))),
+    listsExactly(records.first("ATTENDED").inPerson, new Set([...there, ...senders].filter((id) => own.has(id)))),
     "attendance",
   );
   // Everyone who may have been present. A member can vote and later have their arrival undone or their departure dated
@@ -108,15 +108,15 @@ export function checkAgainstJournal(vote: MeetingVote, journal: Journal, isPosta
     start - CLOCK_ERROR,
     end + CLOCK_ERROR,
   ).there;
-  const onPaper = new Set(textsOf(records.first("PAPER").voters));
+  const onPaper = new Set(stringsOf(records.first("PAPER").voters));
   for (const id of isPostal ? [] : senders) {
     findings.require((onPaper.has(id) ? there : plausible).has(id), "attendance", id);
   }
   // Marks the vote as corrected if later lines change its attendance or proxies. A later postponement does not count.
   const last = linesInEffect(journal, ({ postponed, at }) => !postponed || microsOf(at) <= end);
   if (
-    !namesExactly([...there], replayJournal(last, start, end).there) ||
-    !namesExactly([...proxies], [...replayJournal(last, start).proxies].map(String))
+    !listsExactly([...there], replayJournal(last, start, end).there) ||
+    !listsExactly([...proxies], [...replayJournal(last, start).proxies].map(String))
   ) {
     vote.notes.add("corrected");
   }

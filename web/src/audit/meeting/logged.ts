@@ -6,16 +6,16 @@ import type { Findings } from "../verify/findings";
 import { readRecord } from "../verify/forms";
 import type { LoggedRecord } from "../verify/records";
 
-export type Fields = LoggedRecord["fields"];
+export type RecordFields = LoggedRecord["fields"];
 
 /** Returns the records in log order. With their ballots, they must account for all entries of this id. */
-export async function checkLogged(
+export async function checkLoggedRecords(
   archive: Archive,
   id: string,
   { numbers }: Entries,
   findings: Findings,
 ): Promise<LoggedRecord[]> {
-  const records = new Map<number, Fields>();
+  const records = new Map<number, RecordFields>();
   const explained = new Set<number>();
   for await (const line of archive.lines("records.jsonl")) {
     const [number = -1, fields] = [numbers.get(await sha256Hex(line)), readRecord(line, findings)];

@@ -2,7 +2,7 @@
 import { canonicalJson } from "../../crypto/canonical-json";
 import type { Findings } from "../verify/findings";
 import { microsOf } from "../verify/records";
-import type { Fields } from "./logged";
+import type { RecordFields } from "./logged";
 
 export interface Correction {
   /** When the replaced notice was sent. `at` is when the correction was. */
@@ -12,9 +12,9 @@ export interface Correction {
   keepsAgenda: boolean;
 }
 
-export const isCorrection = (record: Fields) => "correctedBy" in record;
+export const isCorrection = (record: RecordFields) => "correctedBy" in record;
 
-export function checkCorrection(before: Fields, correction: Fields, findings: Findings): Correction {
+export function checkCorrection(before: RecordFields, correction: RecordFields, findings: Findings): Correction {
   const agree = (...names: string[]) =>
     names.every((name) => canonicalJson(before[name] ?? null) === canonicalJson(correction[name] ?? null));
   const [first, at] = [String(before.at), String(correction.at)];

@@ -2,16 +2,16 @@
 
 export type Question = "AMENDMENT" | "MOTION" | "SECOND_ROUND";
 /** `SEALED`: the vote has a result, but its totals stayed encrypted. `EMPTY`: it had no ballots and did not succeed. */
-export type Ending = "DECIDED" | "SEALED" | "CANCELED" | "EMPTY";
+export type StepEnding = "DECIDED" | "SEALED" | "CANCELED" | "EMPTY";
 
-export type Step =
+export type MeetingStep =
   | { kind: "notice"; isPostal: boolean }
   | { kind: "officers" | "minutes" | "corrected" }
   | { kind: "amended"; itemId: string }
   | { kind: "opened"; itemId: string; voteId: string; question: Question; isAfterwards: boolean }
-  | { kind: "ended"; voteId: string; ending: Ending };
+  | { kind: "ended"; voteId: string; ending: StepEnding };
 
-export type Breach =
+export type OrderBreach =
   | "NOT_NOTICED"
   | "FINISHED"
   | "VOTE_OUT_OF_TURN"
@@ -24,11 +24,11 @@ export type Breach =
 interface Vote {
   itemId: string;
   question: Question;
-  ending: Ending | null;
+  ending: StepEnding | null;
 }
 
 /** The rule that the first invalid step breaks; null if all steps are valid. */
-export function breachOf(steps: readonly Step[]): Breach | null {
+export function breachOf(steps: readonly MeetingStep[]): OrderBreach | null {
   const votes = new Map<string, Vote>();
   const [first, second] = steps;
   const isPostal = first?.kind === "notice" && first.isPostal;
@@ -51,7 +51,7 @@ export function breachOf(steps: readonly Step[]): Breach | null {
   return null;
 }
 
-function applyStep(step: Step, votes: Map<string, Vote>, isPostal: boolean): Breach | null {
+function applyStep(step: MeetingStep, votes: Map<string, Vote>, isPostal: boolean): OrderBreach | null {
   if (step.kind === "corrected") {
     const all = isPostal ? [] : [...votes.values()];
     return breachIfRunning(all) ?? (all.some(hasDecided) ? "MEETING_VOTED" : null);
@@ -78,7 +78,7 @@ function applyStep(step: Step, votes: Map<string, Vote>, isPostal: boolean): Bre
   return breachIfRunning(earlier) ?? (question === "SECOND_ROUND" && !hasResult ? "NO_FIRST_ROUND" : null);
 }
 
-function breachOfAmending(earlier: readonly Vote[], isPostal: boolean): Breach | null {
+function breachOfAmending(earlier: readonly Vote[], isPostal: boolean): OrderBreach | null {
   if (isPostal) {
     return "POSTAL";
   }

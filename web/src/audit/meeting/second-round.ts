@@ -3,15 +3,15 @@ import { canonicalJson } from "../../crypto/canonical-json";
 import type { ShownVote } from "../verify/records";
 
 /** The options that go on to a second round (runoff); empty if the result needs none. */
-export function standingAfter({ rules, result }: ShownVote): readonly number[] {
+export function runoffOptionsOf({ rules, result }: ShownVote): readonly number[] {
   const isOpen = result.outcome === "TIED" || (fillsSeats(rules) && result.outcome === "SUCCEEDED");
   return result.election?.secondRound ?? (rules.ties === "RUNOFF" && isOpen ? result.tied : []);
 }
 
 /** Whether `second` is the correct runoff of `first`: the same text, the remaining options, and the derived rules. */
-export function followsFrom(first: ShownVote, second: ShownVote): boolean {
+export function isRunoffOf(first: ShownVote, second: ShownVote): boolean {
   const { title, body, choices, rules, result } = first;
-  const standing = standingAfter(first);
+  const standing = runoffOptionsOf(first);
   const none = noneOption(rules, choices.length);
   const left =
     rules.system === "basic" ? choices : [...standing, ...(none ? [none] : [])].map((option) => choices[option - 1]);

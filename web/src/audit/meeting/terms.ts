@@ -3,13 +3,13 @@
 import { haveAllVoted } from "../statement/statement";
 import type { Findings } from "../verify/findings";
 import type { MeetingVote } from "../verify/meeting/attendance";
-import { microsOf, textsOf } from "../verify/records";
+import { microsOf, stringsOf } from "../verify/records";
 import { CLOCK_ERROR, periodOf } from "./journal";
-import type { Fields } from "./logged";
+import type { RecordFields } from "./logged";
 import { isCorrection } from "./notices";
 
 export interface MeetingTerms {
-  notice: Fields;
+  notice: RecordFields;
   /** The chair in office, and then all later ones. */
   chairs: readonly unknown[];
   officers: ReadonlySet<unknown>;
@@ -19,7 +19,7 @@ export interface MeetingTerms {
  * The terms at record `from`. Later officers count too, because the log does not order changes of officers against the
  * actions within a vote.
  */
-export function termsOf(records: readonly Fields[], from = 0): MeetingTerms {
+export function termsOf(records: readonly RecordFields[], from = 0): MeetingTerms {
   const inForce = records.map(({ kind }) => kind).lastIndexOf("OFFICERS", from);
   const named = records.filter(({ kind }, i) => kind === "OFFICERS" && i >= inForce);
   const [first = {}] = records;
@@ -28,7 +28,7 @@ export function termsOf(records: readonly Fields[], from = 0): MeetingTerms {
     notice: corrections.at(-1) ?? first,
     chairs: named.map(({ chair }) => chair).filter(Boolean),
     officers: new Set(
-      named.flatMap(({ chair, secretary, tellers }) => [chair, secretary, ...textsOf(tellers)]).filter(Boolean),
+      named.flatMap(({ chair, secretary, tellers }) => [chair, secretary, ...stringsOf(tellers)]).filter(Boolean),
     ),
   };
 }
@@ -72,7 +72,7 @@ export function checkTerms(
   );
   findings.require(
     moves.every(({ by }) => chairs.includes(by)) &&
-      textsOf(vote.records.first("ATTENDED").waivedBy).every((id) => officers.has(id)) &&
+      stringsOf(vote.records.first("ATTENDED").waivedBy).every((id) => officers.has(id)) &&
       vote.records
         .of("PAPER")
         .every(({ fields }) => officers.has(fields.enteredBy) && officers.has(fields.confirmedBy)),

@@ -11,26 +11,32 @@ import { Findings } from "../verify/findings";
 import { parseWithSchema } from "../verify/forms";
 import { searchLog } from "../verify/log-search";
 import type { MeetingVote } from "../verify/meeting/attendance";
-import { checkSigned, readVote, type Signed, type Verification, verifyArchive } from "../verify/verify-vote";
+import {
+  checkArchiveSignature,
+  readVote,
+  type SignedArchive,
+  type Verification,
+  verifyArchive,
+} from "../verify/verify-vote";
 import { type CanceledVote, checkCanceled } from "./canceled";
 import { checkOrder, spanOf, type VoteLogSpan } from "./check-order";
 import { deskShares } from "./desk-shares";
 import { AgendaItemCheck } from "./item";
 import { checkAgainstJournal } from "./journal";
 import { checkJournalAuthors } from "./journal-authority";
-import { checkLogged, type Fields } from "./logged";
+import { checkLoggedRecords, type RecordFields } from "./logged";
 import { type Correction, checkCorrection, isCorrection } from "./notices";
 import { markOtherRegisters } from "./register";
 import { checkTerms, termsOf } from "./terms";
 
 /** A meeting as it was read from an archive. */
-export interface VerifiedMeeting extends Signed {
+export interface VerifiedMeeting extends SignedArchive {
   id: string;
   title: string;
   /** The log entries of the meeting and of each vote, by the id of the meeting or vote. */
   entries: Map<string, Entries>;
   /** The latest notice. */
-  notice: Fields;
+  notice: RecordFields;
   corrections: Correction[];
   /** `number` is null if the item is not in the notice. `statement` is null if any check has failed. */
   votes: (MeetingVote & { number: number | null; statement: Statement | null })[];
@@ -96,9 +102,9 @@ async function checkMeeting(archive: Archive, findings: Findings, run: RunOption
   if (format !== 4) {
     return null;
   }
-  const signed = await checkSigned(archive, findings);
+  const signed = await checkArchiveSignature(archive, findings);
   const entries = await checkEntries(archive, id, signed.checkpoint, findings);
-  const logged = await checkLogged(archive, id, entries, findings);
+  const logged = await checkLoggedRecords(archive, id, entries, findings);
   const records = logged.map(({ fields }) => fields);
   const [first = {}, minutes = {}] = [records[0], records.at(-1)];
   const notice = records.filter(isCorrection).at(-1) ?? first;
@@ -141,7 +147,7 @@ async function checkMeeting(archive: Archive, findings: Findings, run: RunOption
 /** Replays corrections, amendments and votes in their order, and checks each against the terms then in force. */
 async function replayRecords(
   archive: Archive,
-  records: readonly Fields[],
+  records: readonly RecordFields[],
   meeting: VerifiedMeeting,
   findings: Findings,
   { onProgress, isQuick }: RunOptions,
@@ -190,8 +196,8 @@ async function replayRecords(
   }
 }
 
-function agendaOf(notice: Fields, findings: Findings): Map<unknown, AgendaItemCheck> {
-  const agenda = notice.items as Fields[];
+function agendaOf(notice: RecordFields, findings: Findings): Map<unknown, AgendaItemCheck> {
+  const agenda = notice.items as RecordFields[];
   const items = new Map(agenda.map((item, i) => [item.itemId, new AgendaItemCheck(item, findings, i + 1)]));
   findings.require(items.size === agenda.length, "notice");
   return items;
@@ -214,7 +220,7 @@ async function checkVote(
   meeting.entries.set(id, entries);
   meeting.others.push(...nested.others);
   if (!nested.has("vote.json")) {
-    const records = await checkLogged(nested, id, entries, findings);
+    const records = await checkLoggedRecords(nested, id, entries, findings);
     meeting.canceled.push(checkCanceled(nested, records, { id, meetingId: meeting.id }, findings));
     meeting.spans.set(id, spanOf(records, entries, "CANCELED"));
     return null;

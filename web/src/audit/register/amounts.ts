@@ -1,12 +1,12 @@
 // Parses and formats the weights in a member register. An amount is a decimal in shortest form ("1250.5"), so equal
 // amounts are equal strings.
-import type { Row } from "./csv";
+import type { CsvRow } from "./csv";
 import { RegisterError } from "./register-error";
 
 const WITH_POINT = /^(\d{1,60}|[1-9]\d{0,2}([, '’]\d{3}){1,20})(\.\d{1,60})?$/;
 
 /** Parses a column of weights. Infers from the whole column whether the decimal mark is a point or a comma. */
-export function readAmounts(rows: readonly Row[], column: number): string[] {
+export function readAmounts(rows: readonly CsvRow[], column: number): string[] {
   const texts = rows.map(({ cells }) => toAsciiDigits(cells[column] ?? ""));
   const withPoint = texts.map(read);
   const withComma = texts.map((text) => read(text.replace(/[.,]/g, (mark) => (mark === "." ? "," : "."))));

@@ -1,10 +1,10 @@
 // Compares an auditor's member register with a vote's voters. Matches people by id, then e-mail address, then name.
-import type { Names, Person } from "./people-file";
+import type { ListedPerson, NamesById } from "./people-file";
 import type { Roll, Voter } from "./roll";
 
 /** A mismatch. Only `voter`: not in the register. Only `listed`: missing from the vote. Both: the weights differ. */
-export interface Difference {
-  listed?: Person;
+export interface RegisterDifference {
+  listed?: ListedPerson;
   voter?: Voter;
 }
 
@@ -19,21 +19,21 @@ const nameKey = (name = "") =>
     .sort()
     .join(" ");
 
-const mayVote = ({ weight }: Person | Voter) => weight !== "0";
+const mayVote = ({ weight }: ListedPerson | Voter) => weight !== "0";
 
-export function compare(
-  register: readonly Person[],
+export function compareWithRegister(
+  register: readonly ListedPerson[],
   roll: Pick<Roll, "voters" | "countsHeads">,
-  names: Names,
-): Difference[] {
+  names: NamesById,
+): RegisterDifference[] {
   const [people, voters] = [new Set(register), new Set(roll.voters)];
-  const differences: Difference[] = [];
-  const agree = (listed: Person, voter: Voter) =>
+  const differences: RegisterDifference[] = [];
+  const agree = (listed: ListedPerson, voter: Voter) =>
     voter.status === "excluded" ||
     (listed.weight === null || roll.countsHeads ? mayVote(listed) === mayVote(voter) : listed.weight === voter.weight);
 
   /** Among people with the same key, those of equal weight are paired first. */
-  const pair = (ofPerson: (listed: Person) => string, ofVoter: (voter: Voter) => string) => {
+  const pair = (ofPerson: (listed: ListedPerson) => string, ofVoter: (voter: Voter) => string) => {
     const byKey = groupBy(voters, ofVoter);
     for (const mustAgree of [true, false]) {
       for (const listed of people) {
@@ -46,7 +46,7 @@ export function compare(
       }
     }
   };
-  const idOf = ({ id }: Person | Voter) => id;
+  const idOf = ({ id }: ListedPerson | Voter) => id;
   const known = (voter: Voter) => nameKey(names.get(voter.id)?.name);
   pair(idOf, idOf);
   pair(idOf, ({ wallet }) => wallet);

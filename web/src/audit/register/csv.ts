@@ -8,7 +8,7 @@ const FORMULA = /(^|[,;\t\r\n])(?=["\s]*[=+\-@\uff1d\uff0b\uff0d\uff20])/g;
 const INVISIBLE = /[\x1a\u200b\u200e\u200f\ufeff]/g;
 
 /** A row that is not empty. */
-export interface Row {
+export interface CsvRow {
   line: number;
   cells: string[];
   /** Whether it has a quote that is not closed. */
@@ -16,7 +16,7 @@ export interface Row {
 }
 
 /** UTF-16 and UTF-8 are recognised. Any other file is taken for Windows-1252. */
-export function decode(file: Uint8Array): string {
+export function decodeText(file: Uint8Array): string {
   const hasMark = file[0] === 0xfe || file[0] === 0xff;
   const firstZero = file.subarray(0, 200).indexOf(0);
   if (hasMark || firstZero >= 0) {
@@ -29,10 +29,10 @@ export function decode(file: Uint8Array): string {
   }
 }
 
-export function rowsOf(file: string, separator: string, maxRows = Number.POSITIVE_INFINITY): Row[] {
+export function parseCsvRows(file: string, separator: string, maxRows = Number.POSITIVE_INFINITY): CsvRow[] {
   const text = `${file.replace(INVISIBLE, "").replace(/\r+\n|\r/g, "\n")}\n`;
-  const rows: Row[] = [];
-  let row: Row = { line: 1, cells: [] };
+  const rows: CsvRow[] = [];
+  let row: CsvRow = { line: 1, cells: [] };
   let [cell, isQuoted, line] = ["", false, 1];
   for (let at = 0; at < text.length && rows.length < maxRows; at++) {
     const character = text.charAt(at);

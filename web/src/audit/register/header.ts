@@ -1,5 +1,5 @@
 // Finds the header row of a CSV list of people, and identifies its columns by their headings.
-import { type Row, rowsOf, SEPARATORS } from "./csv";
+import { type CsvRow, parseCsvRows, SEPARATORS } from "./csv";
 import { RegisterError } from "./register-error";
 
 const MAX_HEADER_ROWS = 20;
@@ -18,16 +18,16 @@ const HEADINGS = {
 type Column = keyof typeof HEADINGS;
 
 /** The letters of a heading, without accents and remarks in brackets. */
-export const keyOf = (heading: string): string =>
+export const normalizeHeading = (heading: string): string =>
   heading
     .normalize("NFKD")
     .toLowerCase()
     .replace(/\([^)]*\)|\P{L}/gu, "");
 
 /** The row that names the most columns, and the separator with which it does. */
-export function findHeader(text: string): { header: Row; separator: string } {
+export function findHeader(text: string): { header: CsvRow; separator: string } {
   const tried = SEPARATORS.flatMap((separator) =>
-    rowsOf(text, separator, MAX_HEADER_ROWS).map((header) => ({ header, separator, score: scoreOf(header) })),
+    parseCsvRows(text, separator, MAX_HEADER_ROWS).map((header) => ({ header, separator, score: scoreOf(header) })),
   );
   const [best] = tried.sort((one, other) => other.score - one.score);
   if (!best?.score) {
@@ -37,7 +37,7 @@ export function findHeader(text: string): { header: Row; separator: string } {
 }
 
 /** The position of a column; -1 if the list has none. */
-export function findColumn(header: Row, column: Column): number {
+export function findColumn(header: CsvRow, column: Column): number {
   const headings = HEADINGS[column].split(" ");
   const best = positions(header, headings.slice(0, 1));
   const found = best.length > 0 ? best : positions(header, headings);
@@ -47,10 +47,10 @@ export function findColumn(header: Row, column: Column): number {
   return found[0] ?? -1;
 }
 
-function scoreOf(row: Row): number {
+function scoreOf(row: CsvRow): number {
   const known = Object.values(HEADINGS).filter((headings) => positions(row, headings.split(" ")).length > 0);
   return known.join() === HEADINGS.weight ? 0 : known.length;
 }
 
-const positions = ({ cells }: Row, headings: readonly string[]) =>
-  cells.flatMap((cell, at) => (headings.includes(keyOf(cell)) ? [at] : []));
+const positions = ({ cells }: CsvRow, headings: readonly string[]) =>
+  cells.flatMap((cell, at) => (headings.includes(normalizeHeading(cell)) ? [at] : []));

@@ -1,8 +1,8 @@
 // Reads a CSV list of people for an audit: a member register, or the platform's export of names. `./dao verify` does
 // the same: docs/auditors.md.
 import { readAmounts } from "./amounts";
-import { decode, type Row, rowsOf } from "./csv";
-import { findColumn, findHeader, keyOf } from "./header";
+import { type CsvRow, decodeText, parseCsvRows } from "./csv";
+import { findColumn, findHeader, normalizeHeading } from "./header";
 import { RegisterError } from "./register-error";
 
 const MAX_BYTES = 256 * 2 ** 20;
@@ -10,7 +10,7 @@ const ID = /^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|0x[0-9a-f]{40})$/;
 const TOTALS = ["total", "totals", "sum", "summe", "gesamt", "somme", "suma", "المجموع"];
 
 /** One row of the list. Missing texts are empty strings. */
-export interface Person {
+export interface ListedPerson {
   line: number;
   /** The platform's id or the address of a wallet, in lower case. */
   id: string;
@@ -21,14 +21,14 @@ export interface Person {
 }
 
 /** Names and e-mail addresses from the platform, by id. */
-export type Names = ReadonlyMap<string, { name: string; email?: string }>;
+export type NamesById = ReadonlyMap<string, { name: string; email?: string }>;
 
-export const labelOf = ({ name, email, id }: Person): string => name || email || id;
+export const personLabel = ({ name, email, id }: ListedPerson): string => name || email || id;
 
 /** Throws a `RegisterError`, as `readNames` does. */
-export const readRegister = (file: Blob): Promise<Person[]> => readPeople(file, true);
+export const readRegister = (file: Blob): Promise<ListedPerson[]> => readPeople(file, true);
 
-export async function readNames(file: Blob): Promise<Names> {
+export async function readNames(file: Blob): Promise<NamesById> {
   const people = (await readPeople(file, false)).filter(({ id }) => id);
   if (people.length === 0) {
     throw new RegisterError("no-ids");
@@ -36,7 +36,7 @@ export async function readNames(file: Blob): Promise<Names> {
   return new Map(people.map((person) => [person.id, person]));
 }
 
-async function readPeople(file: Blob, withWeights: boolean): Promise<Person[]> {
+async function readPeople(file: Blob, withWeights: boolean): Promise<ListedPerson[]> {
   if (file.size > MAX_BYTES) {
     throw new RegisterError("large");
   }
@@ -45,11 +45,11 @@ async function readPeople(file: Blob, withWeights: boolean): Promise<Person[]> {
   if (["80,75,3,4", "208,207,17,224"].includes(bytes.subarray(0, 4).join())) {
     throw new RegisterError("workbook");
   }
-  const text = decode(bytes);
+  const text = decodeText(bytes);
   const { header, separator } = findHeader(text);
-  const all = rowsOf(text, separator);
-  const isTotal = (row: Row) => row === all.at(-1) && TOTALS.includes(keyOf(row.cells.join("")));
-  const repeatsHeader = ({ cells }: Row) => cells.join("\n") === header.cells.join("\n");
+  const all = parseCsvRows(text, separator);
+  const isTotal = (row: CsvRow) => row === all.at(-1) && TOTALS.includes(normalizeHeading(row.cells.join("")));
+  const repeatsHeader = ({ cells }: CsvRow) => cells.join("\n") === header.cells.join("\n");
   const rows = all.filter((row) => row.line > header.line && !repeatsHeader(row) && !isTotal(row));
   const people = rows.map(personReader(header));
   if (people.length === 0) {
@@ -60,7 +60,7 @@ async function readPeople(file: Blob, withWeights: boolean): Promise<Person[]> {
   return people.map((person, at) => ({ ...person, weight: weights[at] ?? null }));
 }
 
-function personReader(header: Row): (row: Row) => Person {
+function personReader(header: CsvRow): (row: CsvRow) => ListedPerson {
   const ids = [findColumn(header, "id"), findColumn(header, "wallet")];
   const [first, last] = [findColumn(header, "firstName"), findColumn(header, "lastName")];
   const names = [first, first >= 0 && last >= 0 ? -1 : findColumn(header, "name"), last];
@@ -77,7 +77,7 @@ function personReader(header: Row): (row: Row) => Person {
       email: cell(email).toLowerCase(),
       weight: null,
     };
-    if (labelOf(person) === "") {
+    if (personLabel(person) === "") {
       throw new RegisterError("person", line);
     }
     return person;

@@ -1,5 +1,5 @@
 /** Why a list of people cannot be read. Each has a text `fault.<name>`. */
-export type Fault =
+export type RegisterFault =
   "workbook" | "large" | "header" | "columns" | "cells" | "person" | "empty" | "weight" | "ambiguous" | "no-ids";
 
 /** A list of people cannot be read. */
@@ -9,7 +9,7 @@ export class RegisterError extends Error {
    * @param value the faulty cell
    */
   constructor(
-    readonly fault: Fault,
+    readonly fault: RegisterFault,
     readonly line = 0,
     readonly value = "",
   ) {

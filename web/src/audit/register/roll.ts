@@ -2,10 +2,10 @@
 import { Archive, type ArchiveSource } from "../verify/files/archive";
 import { amountOf, writeAmount } from "./amounts";
 import { csvLine } from "./csv";
-import type { Names } from "./people-file";
+import type { NamesById } from "./people-file";
 
-export const STATUSES = ["voted", "represented", "not voted", "excluded"] as const;
-export type Status = (typeof STATUSES)[number];
+export const VOTER_STATUSES = ["voted", "represented", "not voted", "excluded"] as const;
+export type VoterStatus = (typeof VOTER_STATUSES)[number];
 
 export interface Voter {
   /** The voter id; for an invitee who has joined, the account id. */
@@ -14,7 +14,7 @@ export interface Voter {
   wallet: string;
   /** The own weight as an amount, without proxies. */
   weight: string;
-  status: Status;
+  status: VoterStatus;
   /** Whether the person was invited, and has not joined during the vote. */
   isInvitee: boolean;
 }
@@ -83,8 +83,8 @@ async function rollOf(archive: Archive): Promise<Roll> {
   };
 }
 
-async function statusesOf(archive: Archive): Promise<Map<string, Status>> {
-  const statuses = new Map<string, Status>();
+async function statusesOf(archive: Archive): Promise<Map<string, VoterStatus>> {
+  const statuses = new Map<string, VoterStatus>();
   for await (const line of archive.lines("ballots.jsonl")) {
     statuses.set(JSON.parse(line).voterId, "voted");
   }
@@ -98,14 +98,16 @@ async function statusesOf(archive: Archive): Promise<Map<string, Status>> {
 }
 
 /** The voter's name, or else the wallet address; empty if neither is known. */
-export const nameOf = ({ id, wallet }: Voter, names: Names): string => names.get(id)?.name ?? wallet;
+export const voterName = ({ id, wallet }: Voter, names: NamesById): string => names.get(id)?.name ?? wallet;
 
 /** The lines of the file that `./dao verify --voters` writes too. */
-export function voterLines(rolls: readonly Roll[], names: Names): string[] {
+export function voterLines(rolls: readonly Roll[], names: NamesById): string[] {
   return [
     `\ufeff${csvLine(["vote", "voterId", "name", "weight", "status"])}`,
     ...rolls.flatMap(({ title, voters }) =>
-      voters.map((voter) => csvLine([title, voter.id, nameOf(voter, names), writeAmount(voter.weight), voter.status])),
+      voters.map((voter) =>
+        csvLine([title, voter.id, voterName(voter, names), writeAmount(voter.weight), voter.status]),
+      ),
     ),
   ];
 }

@@ -22,7 +22,7 @@ export const countsHeads = ({ base }: ResultThreshold): boolean =>
   ["TURNOUT", "PRESENT_OR_REPRESENTED", "PRESENT"].includes(base);
 
 /** Whether the rules really set this threshold. False for "at least 0", which every vote reaches. */
-export const isAsked = (bar: ResultThreshold | undefined): bar is ResultThreshold =>
+export const isThresholdSet = (bar: ResultThreshold | undefined): bar is ResultThreshold =>
   !!bar && (bar.comparison !== "GE" || bar.right !== "0");
 
 /** Null for systems in which a ballot does not simply add its weight to totals. */
@@ -32,7 +32,7 @@ export function marginOf(result: ResultDocument, rules: Rules): Margin | null {
   if (weights === null || (result.sealed && quorum.holds)) {
     return null;
   }
-  const ofQuorum = isAsked(quorum) ? distance(quorum) : null;
+  const ofQuorum = isThresholdSet(quorum) ? distance(quorum) : null;
   const all = ofQuorum === null || countsHeads(quorum) ? weights : [...weights, ofQuorum];
   return {
     weight: [...all].sort((one, other) => Number(one - other))[0] ?? null,
@@ -41,7 +41,7 @@ export function marginOf(result: ResultDocument, rules: Rules): Margin | null {
 }
 
 /** Lowers a secret vote's margin in members: it has no result with fewer than `leastBallots` encrypted ballots. */
-export function withEncrypted(margin: Margin | null, ballots: number, { leastBallots }: Rules): Margin | null {
+export function withBallotMinimum(margin: Margin | null, ballots: number, { leastBallots }: Rules): Margin | null {
   if (margin === null || Number(leastBallots ?? 1) <= 1) {
     return margin;
   }
@@ -50,7 +50,7 @@ export function withEncrypted(margin: Margin | null, ballots: number, { leastBal
 }
 
 /** Whether this share is large enough to change the outcome. */
-export function reaches({ weight, members }: Share, margin: Margin | null): boolean {
+export function reachesMargin({ weight, members }: Share, margin: Margin | null): boolean {
   return (
     weight > 0n &&
     (margin === null ||
@@ -73,10 +73,10 @@ function countMargins(result: ResultDocument, rules: Rules): bigint[] | null {
 }
 
 function motionMargins({ approval, minimumApproval, veto, scores }: ResultDocument): bigint[] {
-  const distances = [approval, minimumApproval, veto].filter(isAsked).map((bar) => distance(bar));
+  const distances = [approval, minimumApproval, veto].filter(isThresholdSet).map((bar) => distance(bar));
   // Nothing passes without weight in favour, even if every threshold holds.
   const inFavour = roundedUp(BigInt(scores[0]?.score ?? 0), 1n);
-  return !isAsked(approval) || approval.holds ? [...distances, inFavour] : distances;
+  return !isThresholdSet(approval) || approval.holds ? [...distances, inFavour] : distances;
 }
 
 function optionMargins(result: ResultDocument, none: number | null): bigint[] {
@@ -96,7 +96,9 @@ function optionMargins(result: ResultDocument, none: number | null): bigint[] {
   // A tie for the last place in a second round lets more than two stand for a seat.
   const hasTie = result.tied.length > 0 || standing.length - winners.length > 2 * emptySeats;
   return [
-    ...[approval, minimumApproval].filter(isAsked).flatMap((bar) => scores.map(({ score }) => distance(bar, score))),
+    ...[approval, minimumApproval]
+      .filter(isThresholdSet)
+      .flatMap((bar) => scores.map(({ score }) => distance(bar, score))),
     ...scores.filter(({ choice }) => winners.includes(choice)).map(({ score }) => score),
     ...(hasTie || (emptySeats > 0 && !approval) ? [1n] : []),
     ...[winners, standing, none === null ? [] : [none]].flatMap(gaps),

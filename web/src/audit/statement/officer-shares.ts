@@ -1,6 +1,6 @@
 // Computes how much of a meeting's vote depends on trusting the platform, the tellers and the attendance desk.
 import type { MeetingVote } from "../verify/meeting/attendance";
-import { textsOf } from "../verify/records";
+import { stringsOf } from "../verify/records";
 import type { Share } from "./margin";
 import { type DeskMembers, haveAllVoted, type Statement, statementOf } from "./statement";
 
@@ -27,9 +27,9 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const { result, rules } = shown;
   const { removedRows, waivedBy } = records.first("ATTENDED");
   const { excludedWeight } = records.first("ELECTORATE");
-  const paperVoters = textsOf(records.first("PAPER").voters);
+  const paperVoters = stringsOf(records.first("PAPER").voters);
   const paper = withProxyGivers(vote, paperVoters);
-  const removed = withProxyGivers(vote, without(textsOf(removedRows), voters));
+  const removed = withProxyGivers(vote, without(stringsOf(removedRows), voters));
   const tellers = {
     weight: onPaper.weight,
     ballots: Number(onPaper.ballots),
@@ -48,7 +48,7 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
   const hasRunOut = Date.parse(result.endsAt) >= Date.parse(result.scheduledEndsAt);
   if (
     rules.paper &&
-    paperVoters.length + textsOf(records.first("PAPER").setAside).length === 0 &&
+    paperVoters.length + stringsOf(records.first("PAPER").setAside).length === 0 &&
     (removed.size > 0 || !haveAllVoted(result) || hasRunOut)
   ) {
     notes.add("waived");
@@ -68,7 +68,7 @@ export function statementInMeeting(vote: MeetingVote, desk: DeskMembers | null):
       removed: shareOfMembers(vote, removed),
       desk: desk?.shares ?? null,
       ownEntries,
-      waivedBy: textsOf(waivedBy),
+      waivedBy: stringsOf(waivedBy),
       together: {
         weight: tellers.weight + others.weight + weightOfExcluded,
         members: tellers.members + others.members + excluded.length,

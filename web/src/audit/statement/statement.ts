@@ -3,7 +3,7 @@
 import { decidesNothing, type ResultDocument, type Rules } from "../../count/model";
 import type { WeightScale } from "../../i18n/weights";
 import { withElectionThresholds } from "./election-bars";
-import { countsHeads, type Margin, marginOf, type Share, withEncrypted } from "./margin";
+import { countsHeads, type Margin, marginOf, type Share, withBallotMinimum } from "./margin";
 
 /** Facts that the rules allow, and that a reader must not miss. Each has a text `remark.<name>`. */
 export const REMARKS = [
@@ -37,7 +37,7 @@ export const REMARKS = [
 
 export type Remark = (typeof REMARKS)[number];
 
-export interface Counted extends Share {
+export interface BallotShare extends Share {
   ballots: number;
 }
 
@@ -61,7 +61,7 @@ export interface DeskMembers {
 
 export interface OfficerShares {
   /** The paper ballots. `removed` is the members whose row the tellers removed from their record. */
-  tellers: Counted;
+  tellers: BallotShare;
   removed: Share;
   waivedBy: readonly string[];
   /** Null if the vote is checked without its meeting. */
@@ -79,11 +79,11 @@ export interface Statement {
   result: ResultDocument;
   scale: WeightScale;
   margin: Margin | null;
-  cast: Counted;
+  cast: BallotShare;
   /** The part of the vote that rests on trust in the platform. */
-  platform: Counted;
+  platform: BallotShare;
   /** The part of a token vote that contract wallets signed; set only if the archive was read. */
-  contracts?: Counted;
+  contracts?: BallotShare;
   /** Only in a meeting. */
   officers?: OfficerShares;
   remarks: Set<Remark>;
@@ -114,7 +114,7 @@ export function statementOf(
     rules,
     result,
     scale,
-    margin: withEncrypted(marginOf(result, rules), ballots - onPaper, rules),
+    margin: withBallotMinimum(marginOf(result, rules), ballots - onPaper, rules),
     cast,
     platform: rules.token ? { weight: 0n, members: 0, ballots: 0 } : cast,
     remarks: new Set(remarks.flatMap((remark) => remark || [])),

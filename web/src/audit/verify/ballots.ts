@@ -11,9 +11,9 @@ import type { Archive } from "./files/archive";
 import type { Findings } from "./findings";
 import { parseWithSchema } from "./forms";
 import type { TellerSheet } from "./meeting/sheet";
+import { ProxyHolderBallots } from "./proxy-holders";
 import { microsOf, type Records, type ShownVote } from "./records";
 import { checkReplaced, checkRevisions } from "./revisions";
-import { ProxyHolderBallots } from "./token/holders";
 import { isValidChoice } from "./valid-choice";
 
 interface StoredBallot {

@@ -35,13 +35,13 @@ export type FindingKind =
   | "receipt-uncounted";
 
 /** Facts that a vote's log, or a browser, cannot prove. Each has a text `limit.<name>`. */
-export type Limit = "replaced" | "invitees" | "decrypted" | "text" | "token" | "order";
+export type ProofLimit = "replaced" | "invitees" | "decrypted" | "text" | "token" | "order";
 
 /** Collects the discrepancies that the checks find. */
 export class Findings {
   /** For each kind, the ids of the voters concerned. */
   readonly wrong = new Map<FindingKind, Set<string>>();
-  readonly limits = new Set<Limit>();
+  readonly limits = new Set<ProofLimit>();
 
   /** Whether a check passed only because the vote was logged in the older format 1, which proves less. */
   get reliesOnFormat1(): boolean {

@@ -33,10 +33,10 @@ export const microsOf = (time: string) =>
   Date.parse(time.replace(/\.\d+/, "")) * 1000 + Math.round(Number(/\.\d+/.exec(time) ?? 0) * 1e6);
 
 /** The strings in a record's array field; empty if the field is missing. */
-export const textsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
+export const stringsOf = (field: unknown): string[] => (Array.isArray(field) ? field.map(String) : []);
 
 /** The log record just before a ballot, which names its voter. */
-export interface Label {
+export interface VoterLabel {
   /** The proxy holder who has cast the ballot. */
   castBy?: unknown;
   voterId: string;
@@ -61,7 +61,7 @@ export class Records {
    */
   constructor(
     readonly all: readonly LoggedRecord[],
-    readonly labels: ReadonlyMap<number, Label>,
+    readonly labels: ReadonlyMap<number, VoterLabel>,
     rules: Rules,
   ) {
     const numbers = (...kinds: string[]) => kinds.flatMap((kind) => this.of(kind)).map(({ number }) => number);
@@ -111,7 +111,7 @@ export async function checkRecords(
   findings: Findings,
 ): Promise<Records> {
   const found: LoggedRecord[] = [];
-  const labels = new Map<number, Label>();
+  const labels = new Map<number, VoterLabel>();
   const kinds = kindsOf(vote);
   for await (const line of archive.lines("records.jsonl")) {
     const [number = -1, fields] = [numbers.get(await sha256Hex(line)), readRecord(line, findings)];

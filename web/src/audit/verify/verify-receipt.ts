@@ -8,7 +8,7 @@ import type { Findings } from "./findings";
 import type { VerifiedVote } from "./verify-vote";
 
 /** Whether the receipt is unchanged, belongs to this vote, and has a valid signature if it has one. */
-export async function isGenuine(
+export async function isGenuineReceipt(
   { receipt, receiptSignature }: KeptReceipt,
   vote: { id: string; rulesHash: string | null },
   findings: Findings,
@@ -22,7 +22,7 @@ export async function isGenuine(
 }
 
 /** Whether the receipt's ballot was counted, or replaced by a later one of the same voter. */
-export function placeInResult(
+export function receiptStatusInResult(
   { receipt, keyFingerprint }: KeptReceipt,
   { counted, entries, isLogged }: VerifiedVote,
   findings: Findings,
@@ -35,7 +35,7 @@ export function placeInResult(
 }
 
 /** Whether the log has the receipt's ballot yet, preceded by the label that names its voter. */
-export async function placeInLog(
+export async function receiptStatusInLog(
   { receipt }: KeptReceipt,
   findings: Findings,
 ): Promise<"logged" | "unlabelled" | "unlogged"> {

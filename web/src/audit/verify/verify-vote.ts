@@ -24,7 +24,7 @@ import { checkWithdrawals } from "./withdrawals";
 import { checkWording } from "./wording";
 
 /** The part of any archive that ties it to a log. */
-export interface Signed {
+export interface SignedArchive {
   checkpoint: Checkpoint;
   keys: readonly string[];
   /** The fingerprint of the archive's own key, if that has signed the checkpoint. */
@@ -32,7 +32,7 @@ export interface Signed {
 }
 
 /** A vote as it was read from an archive. */
-export interface VerifiedVote extends Signed {
+export interface VerifiedVote extends SignedArchive {
   entries: Entries;
   counted: Ballots["counted"];
   admitted: Electorate["admitted"];
@@ -74,11 +74,11 @@ export async function verifyVote(
   around?: number,
 ): Promise<Verification> {
   const verified = await verifyArchive(source, vote, (part) => onProgress(part / 2));
-  return withLog(verified, vote.id, (part) => onProgress((1 + part) / 2), around);
+  return withLogCheck(verified, vote.id, (part) => onProgress((1 + part) / 2), around);
 }
 
 /** Checks an archive against the public log of the platform that serves this page. */
-export async function withLog(
+export async function withLogCheck(
   verified: Verification,
   id: string,
   onProgress: OnProgress,
@@ -146,7 +146,7 @@ async function buildStatement(
   return statement;
 }
 
-export async function checkSigned(archive: Archive, findings: Findings): Promise<Signed> {
+export async function checkArchiveSignature(archive: Archive, findings: Findings): Promise<SignedArchive> {
   const checkpoint = parseCheckpoint(await archive.text("checkpoint.txt"));
   const keys = await archive.allLines("keys.txt");
   const signer = await signerOf(checkpoint, keys);
@@ -164,7 +164,7 @@ async function check(
   const { result, rules } = vote;
   parseWithSchema("vote", await archive.text("vote.json"), findings);
   parseWithSchema("rules", JSON.stringify(rules), findings);
-  const { checkpoint, keys, signer } = await checkSigned(archive, findings);
+  const { checkpoint, keys, signer } = await checkArchiveSignature(archive, findings);
   const entries = await checkEntries(archive, vote.id, checkpoint, findings);
   const records = await checkRecords(archive, vote, entries.numbers, findings);
   const { isLogged, scale } = records;

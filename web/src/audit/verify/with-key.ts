@@ -1,8 +1,11 @@
 import { Findings } from "./findings";
-import type { Signed, Verification } from "./verify-vote";
+import type { SignedArchive, Verification } from "./verify-vote";
 
 /** Checks that the archive was signed by the key whose fingerprint the reader obtained elsewhere. */
-export function withKey<Read extends Signed>(verified: Verification<Read>, fingerprint: string): Verification<Read> {
+export function withKeyCheck<Read extends SignedArchive>(
+  verified: Verification<Read>,
+  fingerprint: string,
+): Verification<Read> {
   if (verified.read?.signer === fingerprint) {
     return { ...verified, anchor: verified.anchor ?? "key" };
   }

@@ -1,12 +1,12 @@
 // Checks that the options' labels and the electorate record's fields match the kind of vote.
-import { hasRightSides } from "../../ballots/sides";
+import { hasStandardSideLabels } from "../../ballots/sides";
 import type { Findings } from "./findings";
 import type { Records, ShownVote } from "./records";
 
 export function checkWording({ rules, choices }: ShownVote, records: Records, findings: Findings): void {
   const isMotion = rules.system === "basic" || rules.system === "optimistic";
   const hasAllSides = rules.veto ? choices.length === 4 : choices.length === 2 || choices.length === 3;
-  findings.require(hasRightSides({ rules, choices }) && (hasAllSides || !isMotion), "wording");
+  findings.require(hasStandardSideLabels({ rules, choices }) && (hasAllSides || !isMotion), "wording");
   const isOfMeeting = "meetingId" in records.first("PUBLISHED");
   for (const { fields } of records.of("ELECTORATE")) {
     findings.require(

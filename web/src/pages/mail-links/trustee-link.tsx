@@ -5,8 +5,8 @@ import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Page } from "../../components/page/page";
 import { messages } from "../../i18n/messages";
-import { kept } from "../../trustee/device-store";
-import { beginsWith, keepSheet, readSheet } from "../../trustee/sheet";
+import { storedValues } from "../../trustee/device-store";
+import { isStartOfCode, readSheet, storeSheet } from "../../trustee/sheet";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
@@ -22,13 +22,13 @@ export default function TrusteeLinkPage() {
     return <Page title={text("link.broken")} lead={text("link.broken.lead")} narrow />;
   }
   const confirm = async ({ start = "" }) => {
-    if (!beginsWith(sheet.code, start)) {
+    if (!isStartOfCode(sheet.code, start)) {
       throw fieldProblem("start", text("link.wrong"));
     }
-    keepSheet(sheet);
+    storeSheet(sheet);
     setKept(true);
   };
-  const [returnPath] = kept("asked-at");
+  const [returnPath] = storedValues("asked-at");
   return isKept ? (
     <Page key="kept" title={text("link")} lead={text("link.lead")} narrow>
       {returnPath && <ButtonLink kind="primary" label={text("link.go-on")} href={returnPath} />}

@@ -13,7 +13,7 @@ import { formatList, formatNumber } from "../../i18n/numbers";
 import { formatAmount, unitWeight } from "../../i18n/weights";
 import { formatScore } from "../../results/format";
 import { summarizeResult } from "../../results/result-summary";
-import { isAsked } from "../../results/threshold-list";
+import { isThresholdSet } from "../../results/threshold-list";
 import { modelOfResult, type ThresholdStatus } from "../../results/view-model";
 import { votingSentences } from "../../rules/voting-sentences";
 import { timelineOf } from "../proposal/timeline";
@@ -155,7 +155,7 @@ function outcomeSection({ proposal, result: { result, decidedBy } }: DecidedVote
   // Omit the majority for elections (it applies per candidate), for sealed results, and if no votes were cast.
   const thresholds = model.thresholds.filter(
     (one) =>
-      isAsked(one) &&
+      isThresholdSet(one) &&
       (one.name === "quorum" ||
         !(result.election || result.sealed || one.boundary.numerator + one.measured.numerator === 0n)),
   );

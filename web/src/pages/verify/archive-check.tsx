@@ -5,10 +5,10 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fieldProblem } from "../../api/problem";
 import { parseFingerprint } from "../../audit/log/note";
-import type { Names } from "../../audit/register/people-file";
+import type { NamesById } from "../../audit/register/people-file";
 import type { ArchiveSource } from "../../audit/verify/files/archive";
-import type { Signed, Verification } from "../../audit/verify/verify-vote";
-import { withKey } from "../../audit/verify/with-key";
+import type { SignedArchive, Verification } from "../../audit/verify/verify-vote";
+import { withKeyCheck } from "../../audit/verify/with-key";
 import { Field } from "../../components/form/field";
 import { Form } from "../../components/form/form";
 import { Await } from "../../components/loading/await";
@@ -34,7 +34,7 @@ export interface ArchiveCheckProps {
   /** The name of a space, for the report; null if the reader may not see it. */
   spaceNameOf?(id: string): Promise<string | null>;
   /** Loads the names of a vote's people from the platform. Without it, the user can choose a file of names. */
-  loadNames?: ((voteId: string) => Promise<Names>) | undefined;
+  loadNames?: ((voteId: string) => Promise<NamesById>) | undefined;
   /** Set if this is one of many checks on a page. It then shows only the verdict and the results. */
   isCompact?: boolean;
   /** Called with the outcome, or with null if the archive could not be checked. */
@@ -78,15 +78,18 @@ function CheckedArchiveView(props: ArchiveCheckProps & { checked: CheckedArchive
   const [key, setKey] = useState<string | null>(null);
   const [hasOtherVoters, setHasOtherVoters] = useState(false);
   const isOtherKey = key !== null && verified.read?.signer !== key;
-  const withEnteredKey = <Read extends Signed>(found: Verification<Read>) =>
-    key === null ? found : withKey(found, key);
+  const withEnteredKey = <Read extends SignedArchive>(found: Verification<Read>) =>
+    key === null ? found : withKeyCheck(found, key);
   const title = vote ? vote.title : (verified.read?.title ?? "");
   const spaceId = (vote ?? verified.read?.votes[0]?.shown)?.result.spaceId;
   const spaceOf = async () => (spaceId && (await spaceNameOf?.(spaceId))) || spaceId || null;
   const verdict = (
     <div
       role="status"
-      data-facts={reportFacts(isOtherKey ? { ...verified, anchor: null } : withEnteredKey<Signed>(verified), source)}
+      data-facts={reportFacts(
+        isOtherKey ? { ...verified, anchor: null } : withEnteredKey<SignedArchive>(verified),
+        source,
+      )}
     >
       {isOtherKey ? (
         <KeyMismatchNotice />

@@ -2,10 +2,10 @@
 import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
 import type { ArchiveSource } from "../../audit/verify/files/archive";
 import type { ShownVote } from "../../audit/verify/records";
-import type { Signed, Verification } from "../../audit/verify/verify-vote";
+import type { SignedArchive, Verification } from "../../audit/verify/verify-vote";
 
 /** Decides whether to check the archive against this platform's public log. */
-export type ShouldCheckLog = (verified: Verification<Signed>, id: string) => boolean | Promise<boolean>;
+export type ShouldCheckLog = (verified: Verification<SignedArchive>, id: string) => boolean | Promise<boolean>;
 
 export type CheckedArchive =
   { vote: ShownVote; verified: Verification } | { vote: null; verified: Verification<VerifiedMeeting> };
@@ -22,7 +22,7 @@ export async function checkArchive(
     const hasLog = verified.read && (await isOfLog?.(verified, verified.read.id));
     return { vote: null, verified: hasLog ? await withMeetingLog(verified, onProgress) : verified };
   }
-  const { readVote, verifyArchive, withLog } = await import("../../audit/verify/verify-vote");
+  const { readVote, verifyArchive, withLogCheck: withLog } = await import("../../audit/verify/verify-vote");
   const vote = await readVote(source).catch(() => null);
   if (vote === null || vote.outcome === "TALLYING") {
     return vote === null ? "no-archive" : "no-result";
@@ -35,7 +35,7 @@ export async function checkArchive(
 }
 
 /** Whether the archive could be read and no check failed. */
-export const hasPassedChecks = ({ read, findings }: Verification<Signed>): boolean =>
+export const hasPassedChecks = ({ read, findings }: Verification<SignedArchive>): boolean =>
   read !== null && findings.wrong.size === 0;
 
 /** For archives downloaded from this platform: records a finding unless it is the one that was requested. */

@@ -1,5 +1,5 @@
 import type { VerifiedMeeting } from "../../audit/meeting/verify-meeting";
-import { reaches, type Share } from "../../audit/statement/margin";
+import { reachesMargin, type Share } from "../../audit/statement/margin";
 import type { Statement } from "../../audit/statement/statement";
 import { messages } from "../../i18n/messages";
 import { formatNumber } from "../../i18n/numbers";
@@ -14,7 +14,7 @@ export default function MeetingSummary({ notice, votes, canceled, corrections }:
   const titles = distinctTitles(statements.map(({ title }) => title));
   const titlesDependingOn = (shareOf: (statement: Statement) => Share | undefined) =>
     statements
-      .flatMap((one, i) => (reaches(shareOf(one) ?? { weight: 0n, members: 0 }, one.margin) ? [titles[i]] : []))
+      .flatMap((one, i) => (reachesMargin(shareOf(one) ?? { weight: 0n, members: 0 }, one.margin) ? [titles[i]] : []))
       .join("; ") || text("decisive.none");
   const { form, place, paper, proxyLimit } = notice;
   return (

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { api } from "../../api/client";
 import { fetchKeys } from "../../audit/log/public-log";
 import type { ArchiveSource } from "../../audit/verify/files/archive";
-import type { Signed, Verification } from "../../audit/verify/verify-vote";
+import type { SignedArchive, Verification } from "../../audit/verify/verify-vote";
 import { Notice } from "../../components/page/notice";
 import { canHash } from "../../crypto/sha256";
 import { messages } from "../../i18n/messages";
@@ -44,7 +44,7 @@ export function PickedArchive({ expected }: { expected?: string }) {
 }
 
 /** Whether the archive comes from this platform. Other archives are not compared with its log. */
-async function isFromThisPlatform({ read }: Verification<Signed>): Promise<boolean> {
+async function isFromThisPlatform({ read }: Verification<SignedArchive>): Promise<boolean> {
   return (await fetchKeys()).some((key) => key.startsWith(`${read?.checkpoint.origin}+`));
 }
 

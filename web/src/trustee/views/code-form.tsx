@@ -5,8 +5,8 @@ import { Form } from "../../components/form/form";
 import { useId } from "../../components/form/use-id";
 import { type DisplayError, useDescribeError } from "../../i18n/errors";
 import { messages } from "../../i18n/messages";
-import { keep } from "../device-store";
-import { readSheet, type Sheet } from "../sheet";
+import { storeValue } from "../device-store";
+import { readSheet, type TrusteeSheet } from "../sheet";
 
 const text = messages<typeof import("../../i18n/secret.en.json")>("secret");
 
@@ -15,7 +15,7 @@ const MAX_SHEET_BYTES = 20_000;
 interface Props {
   action: string;
   isRight(code: string): boolean | Promise<boolean>;
-  onSheet(sheet: Sheet): Promise<unknown>;
+  onSheet(sheet: TrusteeSheet): Promise<unknown>;
 }
 
 /** Asks for a trustee's recovery code, either typed or as the saved file of their recovery sheet. */
@@ -24,7 +24,7 @@ export function CodeForm({ action, isRight, onSheet }: Props) {
   const describeError = useDescribeError();
   const [fileError, setFileError] = useState<string | null>(null);
   // Remember this page, so that the tab that the sheet's QR code opens can link back to it.
-  useEffect(() => keep("asked-at", location.pathname + location.hash), []);
+  useEffect(() => storeValue("asked-at", location.pathname + location.hash), []);
   const tryAcceptSheet = async (typed: string) => {
     const sheet = readSheet(typed);
     const isTaken = sheet !== null && (await isRight(sheet.code));

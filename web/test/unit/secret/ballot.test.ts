@@ -7,7 +7,7 @@ import { checkBallot, encrypt, prepareEncryption } from "../../../src/secret/bal
 import { makeDecryption } from "../../../src/secret/decryption";
 import { readElection, sumsOf, ticksOf } from "../../../src/secret/election";
 import { Masks } from "../../../src/secret/masks";
-import { newCode, TrusteeKeys } from "../../../src/trustee/trustee-code";
+import { newTrusteeCode, TrusteeKeys } from "../../../src/trustee/trustee-code";
 
 const CREDENTIAL = "ABCDE-abcdef-12345-XYZxyz";
 let vote = null;
@@ -60,7 +60,7 @@ it("refuses a ballot that has 2 for one option and -1 for another", async () => 
   const shifts = [0n, 1n, -1n];
   const take = () => {
     const mask = masks.take();
-    return { ...mask, beta: curve.plus(mask.beta, curve.ofBase(shifts.shift() ?? 0n)) };
+    return { ...mask, beta: curve.plus(mask.beta, curve.timesBase(shifts.shift() ?? 0n)) };
   };
 
   const forged = await encrypt(election, CREDENTIAL, [[0, 1, 0, 0]], { take });
@@ -72,7 +72,7 @@ it("refuses a ballot that has 2 for one option and -1 for another", async () => 
 it("encrypts every choice by the same steps, and keeps secrets from the multiplication for public factors", async () => {
   onTestFinished(() => vi.restoreAllMocks());
   const unsafe = [vi.spyOn(curve, "publicSum"), vi.spyOn(curve, "timesPublic")];
-  const steps = ["ofBase", "times", "plus", "minus", "plusSigned"].map((name) => vi.spyOn(curve, name));
+  const steps = ["timesBase", "times", "plus", "minus", "plusSigned"].map((name) => vi.spyOn(curve, name));
   const countSteps = async (ticks) => {
     await encrypt(election, CREDENTIAL, [ticks]);
     const counts = steps.map((step) => step.mock.calls.length);
@@ -110,7 +110,7 @@ it("ticks the points of each option, and adds them up", () => {
 });
 
 it("gives each trustee a share that only their code opens, and notices a swapped secret", async () => {
-  const all = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
+  const all = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newTrusteeCode())));
   const group = { size: 3, threshold: 2, certificates: [], polynomials: [] };
   const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 }, "a key")));
   group.certificates = await round("certificate");
@@ -118,7 +118,7 @@ it("gives each trustee a share that only their code opens, and notices a swapped
   const [first] = (await round("share")).map((share) => JSON.parse(share));
 
   const { secret, logKey } = await all[0].open(first.private_key);
-  expect([curve.write(curve.ofBase(secret)), logKey]).toEqual([first.public_key.public_key, "a key"]);
+  expect([curve.encodePoint(curve.timesBase(secret)), logKey]).toEqual([first.public_key.public_key, "a key"]);
   await expect(all[1].open(first.private_key)).rejects.toThrow();
 
   const again = JSON.parse(await all[1].polynomial({ ...group, index: 2 }));
@@ -127,7 +127,7 @@ it("gives each trustee a share that only their code opens, and notices a swapped
 });
 
 it("makes one share with a code, also if another trustee deals again", async () => {
-  const all = await Promise.all([1, 2].map(() => TrusteeKeys.of(newCode())));
+  const all = await Promise.all([1, 2].map(() => TrusteeKeys.of(newTrusteeCode())));
   const group = { size: 2, threshold: 2 };
   const round = (step) => Promise.all(all.map((keys, i) => keys[step]({ ...group, index: i + 1 }, "a key")));
   group.certificates = await round("certificate");
@@ -141,7 +141,7 @@ it("makes one share with a code, also if another trustee deals again", async () 
 });
 
 it("signs only one list of trustees with a code, and joins no group of two halves", async () => {
-  const [own, ...others] = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newCode())));
+  const [own, ...others] = await Promise.all([1, 2, 3].map(() => TrusteeKeys.of(newTrusteeCode())));
   const place = { size: 2, threshold: 2, index: 1 };
   const first = await own.certificate(place);
   const withOther = async (other) =>

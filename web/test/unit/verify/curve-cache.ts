@@ -17,14 +17,14 @@ function memoize<Input extends unknown[], Result>(
 
 /** Runs three pure functions of the curve once for each input in the calling file. Errors are not cached. */
 export function cacheCurveResults(): void {
-  const read = memoize(curve.read, (text) => text);
-  const ofBase = memoize(curve.ofBase, (factor) => factor);
+  const read = memoize(curve.decodePoint, (text) => text);
+  const timesBase = memoize(curve.timesBase, (factor) => factor);
   const publicSum = memoize(curve.publicSum, (...terms) =>
-    terms.map(([point, factor]) => `${curve.write(point)} ${factor}`).join(),
+    terms.map(([point, factor]) => `${curve.encodePoint(point)} ${factor}`).join(),
   );
   beforeEach(() => {
-    vi.spyOn(curve, "read").mockImplementation(read);
-    vi.spyOn(curve, "ofBase").mockImplementation(ofBase);
+    vi.spyOn(curve, "decodePoint").mockImplementation(read);
+    vi.spyOn(curve, "timesBase").mockImplementation(timesBase);
     vi.spyOn(curve, "publicSum").mockImplementation(publicSum);
   });
 }

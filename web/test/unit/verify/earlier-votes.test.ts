@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { hasValidHash, readReceipt } from "../../../src/audit/receipt";
 import { Archive } from "../../../src/audit/verify/files/archive";
 import { listZip } from "../../../src/audit/verify/files/zip";
-import { placeInResult } from "../../../src/audit/verify/verify-receipt";
+import { receiptStatusInResult } from "../../../src/audit/verify/verify-receipt";
 import { verifyArchive } from "../../../src/audit/verify/verify-vote";
 import { checkPublicData } from "../../../src/secret/public-data";
 
@@ -40,7 +40,7 @@ it.each(["open", "secret"])("finds the receipts of the %s vote of 685fd273 count
   for (const name of ["receipt-1.json", "receipt-2-signed.json"]) {
     const kept = await readReceipt(await fileOf(vote, name));
     expect(await hasValidHash(kept.receipt)).toBe(true);
-    expect(placeInResult(kept, read, findings)).toBe("counted");
+    expect(receiptStatusInResult(kept, read, findings)).toBe("counted");
   }
   expect([...findings.wrong.keys()]).toEqual([]);
 });

@@ -2,10 +2,10 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { forgetCheckpoint } from "../../../src/audit/log/remembered";
 import { readVote, verifyArchive, verifyVote } from "../../../src/audit/verify/verify-vote";
-import { withKey } from "../../../src/audit/verify/with-key";
+import { withKeyCheck } from "../../../src/audit/verify/with-key";
 import { prepareVote } from "../../../src/pages/proposal/vote/secret/voter";
 import { checkOpening } from "../../../src/trustee/open-totals";
-import { formatCode, keepSheet, readSheet, sheetLink } from "../../../src/trustee/sheet";
+import { formatCode, readSheet, sheetLink, storeSheet } from "../../../src/trustee/sheet";
 import { TrusteeKeys } from "../../../src/trustee/trustee-code";
 import { cacheCurveResults } from "./curve-cache";
 import { casesOf, PROPOSAL, readCase, serve, unzip } from "./stand-in";
@@ -81,7 +81,7 @@ it("restores from a sheet what a trustee has opened, and the group", async () =>
   const link = sheetLink("https://vote.example.org", code);
 
   localStorage.clear();
-  keepSheet(readSheet(`A sheet\r\n\r\n${link}\r\n`));
+  storeSheet(readSheet(`A sheet\r\n\r\n${link}\r\n`));
 
   expect(await open("trustee-second-totals")).toEqual(["twice", 0]);
   expect(await open("trustee-second-ceremony")).toEqual(["group", 0]);
@@ -100,7 +100,7 @@ it("has no anchor for a file until the fingerprint of its key is given", async (
     const { key, answers } = await readCase(name);
     const files = Object.entries(await unzip(answers[ARCHIVE])).map(([file, bytes]) => new File([bytes], file));
     const verified = await verifyArchive(files, await readVote(files), noProgress);
-    return [verified, withKey(verified, key.replaceAll("-", ""))].map(({ anchor, findings }) => [
+    return [verified, withKeyCheck(verified, key.replaceAll("-", ""))].map(({ anchor, findings }) => [
       anchor,
       ...findings.wrong.keys(),
       ...findings.limits,

@@ -5,7 +5,7 @@ import { checkAndRememberCheckpoint, forgetCheckpoint, rememberedNote } from "..
 import { labelHash } from "../../../src/audit/receipt";
 import { Findings } from "../../../src/audit/verify/findings";
 import { searchLog } from "../../../src/audit/verify/log-search";
-import { placeInLog } from "../../../src/audit/verify/verify-receipt";
+import { receiptStatusInLog } from "../../../src/audit/verify/verify-receipt";
 import { createLog, leafOf, rootOf } from "../../mock/log.mjs";
 
 let log = createLog();
@@ -94,7 +94,7 @@ it("proves each ballot of a running vote, and no other", async () => {
     revision: 1,
     nonce: "00",
   });
-  const place = (number) => placeInLog({ receipt: receiptOf(number) }, findings);
+  const place = (number) => receiptStatusInLog({ receipt: receiptOf(number) }, findings);
   for (let size = 1; size <= 9; size++) {
     growTo(size, "ours");
     for (let number = 0; number < size; number++) {

@@ -1,7 +1,7 @@
 // Reads and compares the registers with which the verifier for Java is tested.
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { compare } from "../../../src/audit/register/comparison";
+import { compareWithRegister } from "../../../src/audit/register/comparison";
 import { csvLine } from "../../../src/audit/register/csv";
 import { readNames, readRegister } from "../../../src/audit/register/people-file";
 import { readRolls, voterLines } from "../../../src/audit/register/roll";
@@ -24,7 +24,11 @@ it.each(files)("a file with $name", async ({ text, encoding, people, fault, line
 it.each(comparisons)("$name", async ({ register, countsHeads, voters, differences }) => {
   const roll = { countsHeads, voters: voters.map((voter) => ({ wallet: "", ...voter })) };
 
-  const found = compare(await readRegister(new Blob([register])), roll, new Map(voters.map((one) => [one.id, one])));
+  const found = compareWithRegister(
+    await readRegister(new Blob([register])),
+    roll,
+    new Map(voters.map((one) => [one.id, one])),
+  );
 
   expect(found.map(({ listed, voter }) => `${listed?.line ?? "-"} ${voter?.id ?? "-"}`)).toEqual(differences);
 });
@@ -55,5 +59,5 @@ it("writes a list that is read again as the names and as the register", async ()
   expect([...(await readNames(file)).values()].map(({ name }) => name)).toEqual(
     [...names.values()].map(({ name }) => name),
   );
-  expect(compare(await readRegister(file), rolls[0], new Map())).toEqual([]);
+  expect(compareWithRegister(await readRegister(file), rolls[0], new Map())).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { verifyMeeting } from "../../../src/audit/meeting/verify-meeting";
 import { hasValidHash, readReceipt } from "../../../src/audit/receipt";
 import { Archive } from "../../../src/audit/verify/files/archive";
 import { listZip } from "../../../src/audit/verify/files/zip";
-import { placeInResult } from "../../../src/audit/verify/verify-receipt";
+import { receiptStatusInResult } from "../../../src/audit/verify/verify-receipt";
 import { readVote, verifyArchive } from "../../../src/audit/verify/verify-vote";
 
 const contract = (path) => readFileSync(new URL(`../../../../contracts/${path}`, import.meta.url));
@@ -27,7 +27,7 @@ it.each([
 
   expect(JSON.parse(await (await Archive.open(zip)).text("vote.json")).format).toBe(format);
   expect(await hasValidHash(kept.receipt)).toBe(true);
-  expect(placeInResult(kept, read, findings)).toBe("counted");
+  expect(receiptStatusInResult(kept, read, findings)).toBe("counted");
   expect([[...findings.wrong.keys()], read.isLogged]).toEqual([[], true]);
 });
 

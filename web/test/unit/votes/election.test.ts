@@ -1,6 +1,6 @@
 // Elections that fill seats: their count, and their candidates in the text.
 import { expect, it } from "vitest";
-import { joinProfiles, orderOf, splitProfiles } from "../../../src/ballots/candidates";
+import { displayOrderOf, joinProfiles, splitProfiles } from "../../../src/ballots/candidates";
 import { countVote } from "../../../src/count/count";
 import { withDefaultRules } from "../../../src/count/defaults";
 
@@ -55,9 +55,9 @@ it("ends a statement at the next heading or rule, and keeps a typed one inside",
 it("shows candidates in one random order, and No after them", () => {
   const choices = Array.from({ length: 20 }, (_, i) => `Person ${i + 1}`);
   const rules = { method: { seats: "2", shuffled: true }, defaultOption: {} };
-  const order = orderOf(rules, choices);
+  const order = displayOrderOf(rules, choices);
 
-  expect(order).not.toEqual(orderOf({}, choices));
-  expect(orderOf(rules, choices)).toEqual(order);
+  expect(order).not.toEqual(displayOrderOf({}, choices));
+  expect(displayOrderOf(rules, choices)).toEqual(order);
   expect(order.at(-1)).toBe(20);
 });

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { createCredential, getCredential } from "../../../src/api/account/webauthn";
 import { api } from "../../../src/api/client";
 import { prepareVote } from "../../../src/pages/proposal/vote/secret/voter";
-import { newCode, TrusteeKeys } from "../../../src/trustee/trustee-code";
+import { newTrusteeCode, TrusteeKeys } from "../../../src/trustee/trustee-code";
 import { signInWithWallet } from "../../../src/wallet/sign-in";
 import { sendDelegation } from "../../../src/wallet/token-calls";
 import { signInText } from "../../mock/routes/wallet-account.mjs";
@@ -123,7 +123,7 @@ it("encrypts nothing if a field of the election or of the vote as it is shown wa
 it.each([{ threshold: "2" }, { threshold: 4 }, { index: 0 }, { index: "I agree" }, { size: 2.5 }])(
   "signs no trustee's certificate with %j",
   async (changes) => {
-    const keys = await TrusteeKeys.of(newCode());
+    const keys = await TrusteeKeys.of(newTrusteeCode());
     const place = { size: 3, threshold: 2, index: 1 };
 
     await expect(keys.certificate(place)).resolves.toBeDefined();

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { hashTypedData, toBytes, toHex } from "viem";
 import { privateKeyToAccount } from "viem/accounts";
 import { describe, expect, it } from "vitest";
-import { hashOf, recoverAddress } from "../../../src/audit/verify/token/token-keys";
+import { recoverAddress, typedBallotHash } from "../../../src/audit/verify/token/token-keys";
 import { checkSignatures } from "../../../src/audit/verify/token/token-signatures";
 import { sha256Hex } from "../../../src/crypto/sha256";
 import { canonicalChoice, canonicalReason, signedVoteOf } from "../../../src/wallet/shown-ballot";
@@ -19,7 +19,7 @@ it.each(vectors("token-ballots"))("words $message.choice", async ({ proposal, ch
   const ballot = typedBallot(await signedVoteOf(proposal), { ...message, choice: canonicalChoice(choice, proposal) });
 
   expect(ballot.message).toEqual(message);
-  for (const hash of [hashTypedData, (typed) => toHex(hashOf(typed))]) {
+  for (const hash of [hashTypedData, (typed) => toHex(typedBallotHash(typed))]) {
     expect({ hash: hash(ballot), hashWithoutToken: hash(withoutToken(ballot)) }).toEqual(hashes);
   }
 });
@@ -76,7 +76,7 @@ describe.each(vectors("viem"))("a signature of $address", ({ address, typedData,
     .map((digits) => BigInt(`0x${digits}`));
   const word = (number) => toBytes(number, { size: 32 });
   const signer = (r, s, ...v) =>
-    recoverAddress(hashOf(typedData), Uint8Array.of(...word(r), ...word(s), ...v.map(Number)));
+    recoverAddress(typedBallotHash(typedData), Uint8Array.of(...word(r), ...word(s), ...v.map(Number)));
 
   it("gives its key, also from a Ledger and with a high s", () => {
     for (const found of [signer(r, s, v), signer(r, s, v - 27n), signer(r, ORDER - s, 55n - v)]) {

@@ -2,7 +2,7 @@
 import type { Remark } from "../../statement/statement";
 import { type Electorate, sumFlowsBy } from "../electorate";
 import type { Findings } from "../findings";
-import { microsOf, needsMeeting, type Records, type ShownVote, textsOf } from "../records";
+import { microsOf, needsMeeting, type Records, type ShownVote, stringsOf } from "../records";
 import type { TellerSheet } from "./sheet";
 
 /** The facts that only a vote of a meeting has. */
@@ -51,7 +51,7 @@ export function checkAttendance(
     heldAt === undefined || (!!vote.rules.paper && microsOf(String(heldAt)) <= microsOf(vote.result.startsAt)),
     "wording",
   );
-  for (const id of textsOf(excluded)) {
+  for (const id of stringsOf(excluded)) {
     findings.require(!weights.has(id.toLowerCase()), "electorate", id);
   }
   const received = sumFlowsBy(flows, ({ target }) => target);
@@ -61,12 +61,12 @@ export function checkAttendance(
   const senders = [...new Set([...ownVoters, ...castBy.values()])];
   const read = { shown: vote, records, own, flows, voters, ownVoters, senders };
   checkProxies(read, findings);
-  const isWaived = textsOf(records.first("ATTENDED").waivedBy).length > 0;
+  const isWaived = stringsOf(records.first("ATTENDED").waivedBy).length > 0;
   findings.require(!isWaived || (!!vote.rules.paper && records.of("PAPER").length === 0), "paper");
   return {
     ...read,
     present: countPresent(read, findings),
-    excluded: textsOf(excluded),
+    excluded: stringsOf(excluded),
     admitted,
     onPaper: sheet.cast,
     notes: new Set([
@@ -92,7 +92,7 @@ function countPresent(
   findings: Findings,
 ): MeetingVote["present"] {
   const logged = records.first("ATTENDED");
-  const there = new Set(textsOf(logged.inPerson).filter((id) => own.has(id)));
+  const there = new Set(stringsOf(logged.inPerson).filter((id) => own.has(id)));
   const carried = flows.filter(({ via, target }) => there.has(target) && !via.some((id) => there.has(id)));
   const represented = sumFlowsBy(carried, ({ via }) => via[0] ?? "");
   const weights = [...[...there].map((id) => own.get(id) ?? 0n), ...represented.values()].filter(
@@ -103,8 +103,8 @@ function countPresent(
     records.of("ATTENDED").length === 1 &&
       records.of("ATTENDED")[0]?.number === records.closed &&
       senders.every((id) => there.has(id)) &&
-      namesExactly(logged.inPerson, there) &&
-      namesExactly(logged.represented, represented.keys()) &&
+      listsExactly(logged.inPerson, there) &&
+      listsExactly(logged.represented, represented.keys()) &&
       logged.voters === present.voters &&
       logged.weight === present.weight,
     "attendance",
@@ -112,5 +112,5 @@ function countPresent(
   return present;
 }
 
-export const namesExactly = (field: unknown, ids: Iterable<string>): boolean =>
-  JSON.stringify(textsOf(field).sort()) === JSON.stringify([...ids].sort());
+export const listsExactly = (field: unknown, ids: Iterable<string>): boolean =>
+  JSON.stringify(stringsOf(field).sort()) === JSON.stringify([...ids].sort());

@@ -5,7 +5,7 @@ import type { Sums } from "../../../count/model";
 import { addCast, urnFits } from "../../../count/urn";
 import { canonicalJson } from "../../../crypto/canonical-json";
 import type { Findings } from "../findings";
-import { type LoggedRecord, microsOf, type Records, type ShownVote, textsOf } from "../records";
+import { type LoggedRecord, microsOf, type Records, type ShownVote, stringsOf } from "../records";
 
 /** The sheet of a vote. Without the record `PAPER` it has no rows. */
 export class TellerSheet {
@@ -59,19 +59,19 @@ export class TellerSheet {
     const { setAside, totals, blank } = this.record.fields;
     const isWhole =
       [...this.rows.keys()].every((id) => voters.has(id)) &&
-      textsOf(setAside).every((id) => voters.has(id) && !this.has(id) && !castBy.has(id));
+      stringsOf(setAside).every((id) => voters.has(id) && !this.has(id) && !castBy.has(id));
     this.findings.require(isWhole, "paper");
     if (totals === undefined) {
       return null;
     }
-    const urn = { options: textsOf(totals).map(BigInt), blank: BigInt(String(blank)), cast: this.cast };
+    const urn = { options: stringsOf(totals).map(BigInt), blank: BigInt(String(blank)), cast: this.cast };
     return this.findings.require(urnFits(urn, this.vote.rules, this.vote.choices.length), "paper") ? urn : null;
   }
 
   private read(hash: string | undefined): void {
     const { fields } = this.record;
-    const voters = textsOf(fields.voters);
-    const choices = "totals" in fields ? voters.map(() => canonicalJson({ paper: hash })) : textsOf(fields.choices);
+    const voters = stringsOf(fields.voters);
+    const choices = "totals" in fields ? voters.map(() => canonicalJson({ paper: hash })) : stringsOf(fields.choices);
     for (const [i, id] of voters.entries()) {
       this.rows.set(id, choices[i]);
     }

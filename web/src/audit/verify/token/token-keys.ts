@@ -6,7 +6,7 @@ import { fromHex, toHex } from "../../../crypto/sha256";
 import type { TypedBallot } from "../../../wallet/typed-ballot";
 
 /** The hash that a wallet signs. */
-export function hashOf({ types, domain, message }: TypedBallot): Uint8Array {
+export function typedBallotHash({ types, domain, message }: TypedBallot): Uint8Array {
   const structs = [hashStruct("EIP712Domain", types.EIP712Domain, domain), hashStruct("Ballot", types.Ballot, message)];
   return keccak_256(concatBytes(Uint8Array.of(0x19, 0x01), ...structs));
 }

@@ -10,7 +10,7 @@ import {
 } from "../../../wallet/typed-ballot";
 import type { Archive } from "../files/archive";
 import type { Findings } from "../findings";
-import { hashOf, recoverAddress } from "./token-keys";
+import { recoverAddress, typedBallotHash } from "./token-keys";
 
 type KeySigning = "KEY" | "KEY_WITHOUT_TIME";
 
@@ -40,7 +40,7 @@ export async function checkSignatures(
     const ballot = typedBallot(vote, content);
     const forms = { KEY: [withShares(ballot, vote, content.choice), ballot], KEY_WITHOUT_TIME: [withoutToken(ballot)] };
     const fits = (signing: KeySigning) =>
-      forms[signing].some((form) => form && recoverAddress(hashOf(form), signature) === content.voter);
+      forms[signing].some((form) => form && recoverAddress(typedBallotHash(form), signature) === content.voter);
     const found = ([last, last === "KEY" ? "KEY_WITHOUT_TIME" : "KEY"] as const).find(fits);
     last = found ?? last;
     return found;

@@ -16,7 +16,7 @@ import { messages } from "../../../i18n/messages";
 import { isAddress, shortAddress } from "../../../i18n/names";
 import { formatNumber } from "../../../i18n/numbers";
 import { formatWeight } from "../../../i18n/weights";
-import { canVote, type Token } from "../../../wallet/token-calls";
+import { canAddressVote, type Token } from "../../../wallet/token-calls";
 import { MyDelegation } from "./my-delegation";
 import { useTokenDelegation } from "./use-delegation";
 
@@ -66,7 +66,7 @@ export default function TokenDelegates({ space, token }: Props) {
                               ]}
                               actions={
                                 address !== delegation.currentDelegate &&
-                                canVote(token, address) && (
+                                canAddressVote(token, address) && (
                                   <ActionButton
                                     kind="small"
                                     ariaLabel={text("delegate.to", { name: shortAddress(address) })}
@@ -105,7 +105,7 @@ async function validateAddress(address: string, { space, token }: Props): Promis
   if (!isAddress(lower)) {
     throw addressError("address.form");
   }
-  if (!canVote(token, lower)) {
+  if (!canAddressVote(token, lower)) {
     throw addressError("address.no-vote");
   }
   // The server checks the prefix, and the checksum in the capital letters (EIP-55).

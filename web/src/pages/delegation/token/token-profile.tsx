@@ -7,7 +7,7 @@ import { Skeleton } from "../../../components/loading/skeleton";
 import { CopyButton } from "../../../components/text/copy-button";
 import type { DisplayError } from "../../../i18n/errors";
 import { messages } from "../../../i18n/messages";
-import { canVote, type Token } from "../../../wallet/token-calls";
+import { canAddressVote, type Token } from "../../../wallet/token-calls";
 import { VotingRecord } from "../profile/voting-record";
 import { MyDelegation } from "./my-delegation";
 import { useTokenDelegation } from "./use-delegation";
@@ -32,7 +32,7 @@ export default function TokenProfile({ space, token, address: typed, onFound }: 
   const id = holder.data?.userId ?? null;
   useEffect(() => onFound(id), [id, onFound]);
   const delegation = useTokenDelegation(token, space.id);
-  const canDelegate = token.delegation === "TOKEN" && canVote(token, address);
+  const canDelegate = token.delegation === "TOKEN" && canAddressVote(token, address);
   const code = (holder.problem as DisplayError | null)?.code;
   if (code === "malformed-request" || code === "state-conflict") {
     return <p>{text(code === "state-conflict" ? "scanning" : "address.typo")}</p>;

@@ -6,7 +6,7 @@ import { usePolling } from "../../../components/loading/use-polling";
 import { useStore } from "../../../store";
 import { confirmWeightless } from "../../../wallet/questions";
 import {
-  hasFailed,
+  hasTransactionFailed,
   isWeightless,
   readDelegate,
   selectChain,
@@ -50,7 +50,7 @@ export function useTokenDelegation(token: Token, spaceId: string): TokenDelegati
     if (wallet) {
       const [delegate, isFailed] = await Promise.all([
         readDelegate(wallet, token),
-        lastSent && hasFailed(wallet, token, lastSent.hash),
+        lastSent && hasTransactionFailed(wallet, token, lastSent.hash),
       ]);
       setChainState({ of: wallet.address, delegate, failed: isFailed ? lastSent : null });
     }

@@ -3,7 +3,7 @@ import { useRef } from "preact/hooks";
 import type { KeyRefusedError } from "../../../audit/election-key";
 import { BallotFields } from "../../../ballots/ballot-fields";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
-import { hasRightSides } from "../../../ballots/sides";
+import { hasStandardSideLabels } from "../../../ballots/sides";
 import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { useDescribeError } from "../../../i18n/errors";
@@ -28,7 +28,7 @@ export function BallotBody({ ballot, isLate = false, takesFocus = false }: Props
   const { proposal, spec, pending, stored, failure } = ballot;
   const describeError = useDescribeError();
   const wasSent = useRef(false);
-  if (!hasRightSides(proposal)) {
+  if (!hasStandardSideLabels(proposal)) {
     return <p class="error">{voteText("wrong-sides")}</p>;
   }
   if (pending) {

@@ -1,6 +1,6 @@
 import { useRef, useState } from "preact/hooks";
 import { api } from "../../../api/client";
-import { forget, useGet } from "../../../api/queries";
+import { evictResponse, useGet } from "../../../api/queries";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ActionButton } from "../../../components/form/action-button";
 import { useDraft } from "../../../components/form/drafts";
@@ -74,7 +74,7 @@ function Letter({ live, register, votes, memberId, onSaved }: Props & { memberId
         replaces: asField(storedChoice(id)),
       }));
       await api.put(LETTER, { path, body: { choices } }).catch(reloadAndRethrow(stored));
-      forget(LETTER, { path });
+      evictResponse(LETTER, { path });
       toast(text("letter.saved", { name: register.byId.get(memberId)?.name ?? "" }));
     }
     clear();

@@ -7,7 +7,7 @@ import type { Schemas } from "../../../api/types";
 import { preferOwnReceipt } from "../../../audit/own-receipt";
 import { type KeptReceipt, readReceipt } from "../../../audit/receipt";
 import { Findings } from "../../../audit/verify/findings";
-import { isGenuine, placeInLog, placeInResult } from "../../../audit/verify/verify-receipt";
+import { isGenuineReceipt, receiptStatusInLog, receiptStatusInResult } from "../../../audit/verify/verify-receipt";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { ActionButton } from "../../../components/form/action-button";
 import { useId } from "../../../components/form/use-id";
@@ -57,7 +57,9 @@ export default function ReceiptCheck({ proposal, verifier }: Props) {
         return;
       }
       const findings = new Findings();
-      const place = (await isGenuine(kept, proposal, findings)) ? await ballotStatusOf(kept, verifier, findings) : null;
+      const place = (await isGenuineReceipt(kept, proposal, findings))
+        ? await ballotStatusOf(kept, verifier, findings)
+        : null;
       setChecked({ receipt: kept.receipt, findings, place });
     } catch (failure) {
       setError(describeError(failure as DisplayError));
@@ -116,12 +118,12 @@ async function ballotStatusOf(
   findings: Findings,
 ): Promise<CheckedReceipt["place"]> {
   if (verifier === null) {
-    const place = await placeInLog(kept, findings);
+    const place = await receiptStatusInLog(kept, findings);
     return place !== "unlogged" && (await isOutdated(kept.receipt)) ? "outdated" : place;
   }
   const { read, findings: ofVote } = await verifier.run();
   findings.require(ofVote.wrong.size === 0, "receipt-vote");
-  return read && placeInResult(kept, read, findings);
+  return read && receiptStatusInResult(kept, read, findings);
 }
 
 /** Whether the user has cast a later ballot. The log names no voters, so others cannot tell before the result. */

@@ -1,8 +1,8 @@
 // Formats a vote's statement (the verifier's summary of totals, margin and unproven weight) as table rows for the page
 // and the minutes. `./dao verify` prints the same in English.
 import type { Schemas } from "../../../api/types";
-import { countsHeads, isAsked, reaches, type Share } from "../../../audit/statement/margin";
-import { type Counted, type OfficerShares, REMARKS, type Statement } from "../../../audit/statement/statement";
+import { countsHeads, isThresholdSet, reachesMargin, type Share } from "../../../audit/statement/margin";
+import { type BallotShare, type OfficerShares, REMARKS, type Statement } from "../../../audit/statement/statement";
 import { noneOption } from "../../../count/model";
 import { choiceName } from "../../../i18n/choice-name";
 import { messages } from "../../../i18n/messages";
@@ -33,7 +33,7 @@ export function countRows(statement: Statement): StatementRow[] {
     thresholdRow(text.find(`majority.${result.approval?.base}`) ?? "", "approval"),
     thresholdRow(text("minimum"), "minimumApproval"),
     thresholdRow(text("veto"), "veto"),
-    isAsked(result.quorum)
+    isThresholdSet(result.quorum)
       ? row(text.find(`quorum.${result.quorum.base}`) ?? "", threshold(result.quorum, statement, false))
       : row(text("quorum"), text("quorum.none")),
     row(text("outcome"), outcome(statement)),
@@ -108,7 +108,7 @@ function officerRows(
   );
 }
 
-function amount(share: Share | Counted, { scale }: Statement): string {
+function amount(share: Share | BallotShare, { scale }: Statement): string {
   if (share.weight === 0n) {
     return text("nothing");
   }
@@ -118,8 +118,8 @@ function amount(share: Share | Counted, { scale }: Statement): string {
     : text("members", { weight, members: share.members });
 }
 
-function compared(share: Share | Counted, statement: Statement): string {
-  const verdict = text(reaches(share, statement.margin) ? "decides" : "less");
+function compared(share: Share | BallotShare, statement: Statement): string {
+  const verdict = text(reachesMargin(share, statement.margin) ? "decides" : "less");
   return share.weight === 0n ? text("nothing") : `${amount(share, statement)} ${verdict}`;
 }
 

@@ -5,7 +5,7 @@ import { wholeThreshold } from "../../../count/whole-threshold";
 import { messages } from "../../../i18n/messages";
 import { formatWeight, type WeightScale } from "../../../i18n/weights";
 import type { Rules } from "../../../rules/presets";
-import { countsPeople, isMajority, people, share, weight } from "../../../rules/voting-sentences";
+import { countsPeople, isMajority, peoplePhrase, sharePhrase, weightPhrase } from "../../../rules/voting-sentences";
 
 const text = messages<typeof import("../../../i18n/proposal.en.json")>("proposal");
 const rulesText = messages<typeof import("../../../i18n/rules.en.json")>("rules");
@@ -25,7 +25,7 @@ export function majorityText(rules: Rules, system: string): string {
     system !== "optimistic" &&
     !(system === "basic" && approval.base === "FOR_AGAINST" && isMajority(approval))
   ) {
-    return text(`fact.majority.${approval.base}`, { share: share(approval) });
+    return text(`fact.majority.${approval.base}`, { share: sharePhrase(approval) });
   }
   if (system === "basic") {
     return text("fact.simple");
@@ -50,7 +50,7 @@ export function quorumText(
   const isOfPeople = countsPeople(quorum);
   const needed = neededFor(quorum, counted, totals);
   if (needed === null) {
-    return withSide(quorum.base, isOfPeople ? people(quorum) : weight(quorum, scale));
+    return withSide(quorum.base, isOfPeople ? peoplePhrase(quorum) : weightPhrase(quorum, scale));
   }
   const number = formatWeight(needed, isOfPeople ? {} : scale);
   const unit = isOfPeople ? voterUnit : "votes";

@@ -1,6 +1,6 @@
 // After a ballot is cast, links to the user's next pending vote, or to the space if there is none.
 import { useState } from "preact/hooks";
-import { knownPending } from "../../../api/my-ballots";
+import { cachedPendingVotes } from "../../../api/my-ballots";
 import { useGet } from "../../../api/queries";
 import { ButtonLink } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
@@ -12,7 +12,7 @@ const MAX_COUNTED = 100;
 
 export function NextVoteLink({ after }: { after: string }) {
   const { space } = useVoter();
-  const [known] = useState(knownPending);
+  const [known] = useState(cachedPendingVotes);
   // `key` is only a cache key. It prevents showing a list that was cached before this ballot.
   const loaded = useGet(known ? null : "/api/v1/users/me/pending-votes", { query: { limit: MAX_COUNTED }, key: after });
   const [data, problem] = [known ?? loaded.data, loaded.problem];

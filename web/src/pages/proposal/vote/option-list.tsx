@@ -2,7 +2,7 @@
 
 import type { Schemas } from "../../../api/types";
 import { CandidateRow } from "../../../ballots/candidate-row";
-import { orderOf } from "../../../ballots/candidates";
+import { displayOrderOf } from "../../../ballots/candidates";
 import { Disclosure } from "../../../components/page/disclosure";
 import { messages } from "../../../i18n/messages";
 import { formatNumber } from "../../../i18n/numbers";
@@ -24,7 +24,7 @@ export function OptionList({ proposal, label }: { proposal: Motion; label?: stri
         </p>
       )}
       <ul class="options">
-        {orderOf(rules, choices).map((option) => {
+        {displayOrderOf(rules, choices).map((option) => {
           const cost = rules.method?.costs?.[option - 1];
           return (
             <li key={option}>

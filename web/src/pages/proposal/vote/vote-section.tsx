@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { account } from "../../../api/account/session";
 import { useLiveTally } from "../../../api/live-tally";
 import type { Schemas } from "../../../api/types";
-import { hasRightSides } from "../../../ballots/sides";
+import { hasStandardSideLabels } from "../../../ballots/sides";
 import { Button } from "../../../components/form/button";
 import { lazy } from "../../../components/loading/lazy";
 import { Skeleton } from "../../../components/loading/skeleton";
@@ -49,7 +49,7 @@ interface VoterProps extends PhaseProps {
  */
 export default function VoteSection({ proposal, kind, voter, space = null, onQuorum }: VoterProps) {
   const id = useStore(account)?.id ?? null;
-  if (!hasRightSides(proposal)) {
+  if (!hasStandardSideLabels(proposal)) {
     return <Notice tone="danger">{text("wrong-sides")}</Notice>;
   }
   return (

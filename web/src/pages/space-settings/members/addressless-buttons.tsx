@@ -1,7 +1,7 @@
 // Buttons and dialogs that add and edit a member who has no e-mail address of their own.
 import type { ComponentChildren } from "preact";
 import { api } from "../../../api/client";
-import { forget, useGet } from "../../../api/queries";
+import { evictResponse, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { useIdempotencyKey } from "../../../api/use-idempotency-key";
 import { EmailField, Field } from "../../../components/form/field";
@@ -73,7 +73,7 @@ export function EditAddresslessButton({ member, space, onChanged }: EditProps) {
     if (isNew) {
       await api.put("/api/v1/spaces/{idOrSlug}/addressless-members/{userId}/address", { path, body: { email } });
     }
-    forget(DETAILS, { path });
+    evictResponse(DETAILS, { path });
     await saveDetails(details, values);
     if (weight !== member.weight) {
       await api.put("/api/v1/spaces/{idOrSlug}/members/{userId}", { path, body: { weight } });

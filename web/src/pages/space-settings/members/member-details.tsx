@@ -1,6 +1,6 @@
 // The form fields for a member's or invitee's member number and postal address, and a button that edits only these.
 import { api } from "../../../api/client";
-import { forget, useGet } from "../../../api/queries";
+import { evictResponse, useGet } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { Field, TextArea } from "../../../components/form/field";
 import type { FormValues } from "../../../components/form/form";
@@ -25,7 +25,7 @@ export async function saveDetails(path: Path, values: FormValues): Promise<void>
   );
   if (changed.length > 0) {
     await api.patch(DETAILS, { path, body: Object.fromEntries(changed.map((name) => [name, values[name] ?? ""])) });
-    forget(DETAILS, { path });
+    evictResponse(DETAILS, { path });
   }
 }
 

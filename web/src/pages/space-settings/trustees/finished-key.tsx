@@ -4,7 +4,7 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { messages } from "../../../i18n/messages";
 import { groupFingerprint } from "../../../secret/trustees";
-import type { Place } from "../../../trustee/trustee-code";
+import type { TrusteeSeat } from "../../../trustee/trustee-code";
 import { TrusteeMemory } from "../../../trustee/trustee-memory";
 import { PrintedSheet } from "../../../trustee/views/printed-sheet";
 
@@ -14,7 +14,7 @@ interface Props {
   spaceName: string;
   code: string;
   /** The trustee group as the server reports it now. */
-  shownAs: Pick<Place, "size" | "threshold" | "certificates">;
+  shownAs: Pick<TrusteeSeat, "size" | "threshold" | "certificates">;
 }
 
 /**

@@ -1,9 +1,9 @@
 import { useState } from "preact/hooks";
 import { Button } from "../../../components/form/button";
 import { messages } from "../../../i18n/messages";
-import { keep, kept } from "../../../trustee/device-store";
-import type { Sheet } from "../../../trustee/sheet";
-import { newCode } from "../../../trustee/trustee-code";
+import { storedValues, storeValue } from "../../../trustee/device-store";
+import type { TrusteeSheet } from "../../../trustee/sheet";
+import { newTrusteeCode } from "../../../trustee/trustee-code";
 import { CodeForm } from "../../../trustee/views/code-form";
 import { PrintedSheet } from "../../../trustee/views/printed-sheet";
 
@@ -13,15 +13,15 @@ interface Props {
   spaceName: string;
   /** Identifies the code in this device's storage. */
   seat: string;
-  onSheet(sheet: Sheet): Promise<unknown>;
+  onSheet(sheet: TrusteeSheet): Promise<unknown>;
 }
 
 /** Generates a trustee's recovery code, shows it for safekeeping, and asks the trustee to type it back. */
 export function RecoverySheet({ spaceName, seat, onSheet }: Props) {
   const [code] = useState(() => {
     // Store the code, because a phone may reload the page while the sheet is being saved.
-    const [made = newCode()] = kept(`new/${seat}`);
-    keep(`new/${seat}`, made);
+    const [made = newTrusteeCode()] = storedValues(`new/${seat}`);
+    storeValue(`new/${seat}`, made);
     return made;
   });
   const [isKept, setKept] = useState(false);

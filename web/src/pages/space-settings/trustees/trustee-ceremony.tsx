@@ -7,9 +7,9 @@ import { Disclosure } from "../../../components/page/disclosure";
 import { Notice } from "../../../components/page/notice";
 import { ensure, InvalidProofError } from "../../../crypto/invalid-proof";
 import { messages } from "../../../i18n/messages";
-import { keep, kept } from "../../../trustee/device-store";
-import { codesOf, keepSheet, type Sheet } from "../../../trustee/sheet";
-import { type Place, TrusteeKeys } from "../../../trustee/trustee-code";
+import { storedValues, storeValue } from "../../../trustee/device-store";
+import { storedCodesOf, storeSheet, type TrusteeSheet } from "../../../trustee/sheet";
+import { TrusteeKeys, type TrusteeSeat } from "../../../trustee/trustee-code";
 import { TrusteeMemory } from "../../../trustee/trustee-memory";
 import { CodeForm } from "../../../trustee/views/code-form";
 import { FinishedKey } from "./finished-key";
@@ -30,7 +30,7 @@ interface Props {
 export default function TrusteeCeremony({ space, group, userId, reload }: Props) {
   const { id, round, trustees, threshold, certificates, polynomials } = group;
   const index = trustees.findIndex((one) => one.userId === userId) + 1;
-  const place: Place = { index, size: trustees.length, threshold, certificates, polynomials };
+  const place: TrusteeSeat = { index, size: trustees.length, threshold, certificates, polynomials };
   const seat = `${id}/${userId}`;
   const [code, setCode] = useRecoveryCode(place, seat, `${space.id}/${userId}`, userId);
   const [problem, setProblem] = useState<Error | null>(null);
@@ -50,8 +50,8 @@ export default function TrusteeCeremony({ space, group, userId, reload }: Props)
     }
   }, [round, mustSendMessage, code, problem]);
 
-  const acceptSheet = async (sheet: Sheet) => {
-    keepSheet(sheet, userId);
+  const acceptSheet = async (sheet: TrusteeSheet) => {
+    storeSheet(sheet, userId);
     setCode(sheet.code);
   };
   const codeForm = (
@@ -97,33 +97,33 @@ export default function TrusteeCeremony({ space, group, userId, reload }: Props)
  * `inSpace` are storage keys, for this user in this group and in this space.
  */
 function useRecoveryCode(
-  place: Place,
+  place: TrusteeSeat,
   seat: string,
   inSpace: string,
   userId: string,
 ): [string | undefined, (code: string) => void] {
   const hasCertificates = place.certificates.length > 0;
   // Reuse a code that has not yet signed a group, as when a replaced trustee restarts the ceremony.
-  const unused = kept(`begun/${inSpace}`)
+  const unused = storedValues(`begun/${inSpace}`)
     .slice(0, 1)
     .find((one) => !hasCertificates && new TrusteeMemory(one).group === undefined);
-  const [code, setCode] = useState(kept(seat)[0] ?? unused);
+  const [code, setCode] = useState(storedValues(seat)[0] ?? unused);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the certificates of a group do not change
   useEffect(() => {
     if (code !== undefined) {
-      keep(seat, code);
+      storeValue(seat, code);
     }
     if (code !== undefined && !hasCertificates) {
-      keep(`begun/${inSpace}`, code);
+      storeValue(`begun/${inSpace}`, code);
     }
-    for (const one of code === undefined && hasCertificates ? codesOf(userId) : []) {
+    for (const one of code === undefined && hasCertificates ? storedCodesOf(userId) : []) {
       void TrusteeKeys.of(one).then((keys) => keys.isOf(place) && setCode(one));
     }
   }, [code, hasCertificates]);
   return [code, setCode];
 }
 
-async function messageOf(round: Schemas["CeremonyRound"], keys: TrusteeKeys, place: Place): Promise<string> {
+async function messageOf(round: Schemas["CeremonyRound"], keys: TrusteeKeys, place: TrusteeSeat): Promise<string> {
   if (round !== "SHARE") {
     return round === "CERTIFICATE" ? keys.certificate(place) : keys.polynomial(place);
   }

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { api } from "../../../api/client";
-import { forget } from "../../../api/queries";
+import { evictResponse } from "../../../api/queries";
 import type { Schemas } from "../../../api/types";
 import { ActionButton } from "../../../components/form/action-button";
 import { FormButton } from "../../../components/form/form-button";
@@ -31,7 +31,7 @@ export function WebhookCard({ webhook: loaded, isNew }: { webhook: Schemas["Webh
     // The list has no ETag, so load the webhook first.
     const { etag } = await api.get(WEBHOOK, { path });
     setWebhook((await api.put(WEBHOOK, { path, body, ifMatch: etag })).data);
-    forget(`${WEBHOOK}/deliveries`, { path });
+    evictResponse(`${WEBHOOK}/deliveries`, { path });
     setTests(body.active ? tests + 1 : 0);
   };
   // Reloads the webhook, because a failed test may have disabled it. Errors are ignored: the failure is shown anyway.

@@ -3,7 +3,7 @@
 import { loadAllPages } from "../../../api/all-pages";
 import { api } from "../../../api/client";
 import type { Schemas } from "../../../api/types";
-import type { Names } from "../../../audit/register/people-file";
+import type { NamesById } from "../../../audit/register/people-file";
 
 /** A valid auditor's link: its secret and its scope. */
 export type Audit = Schemas["Audit"] & { auditorLink: string };
@@ -20,7 +20,7 @@ export function downloadArchive({ auditorLink }: Audit, { id, isMeeting }: Audit
     : api.file("/api/v1/proposals/{id}/ballots/export/archive", { path: { id }, auditorLink });
 }
 
-export async function loadVoterNames({ auditorLink }: Audit, id: string): Promise<Names> {
+export async function loadVoterNames({ auditorLink }: Audit, id: string): Promise<NamesById> {
   const names = await loadAllPages((cursor) =>
     api.get("/api/v1/auditor-link/votes/{id}/names", { path: { id }, query: { cursor }, auditorLink }),
   );

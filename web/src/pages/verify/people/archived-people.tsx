@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { type Names, readNames } from "../../../audit/register/people-file";
+import { type NamesById, readNames } from "../../../audit/register/people-file";
 import { readRolls, voterLines } from "../../../audit/register/roll";
 import type { ArchiveSource } from "../../../audit/verify/files/archive";
 import { saveFile } from "../../../components/file/save-file";
@@ -22,17 +22,17 @@ interface Props {
   /** An archive that has passed its checks. */
   source: ArchiveSource;
   isAnchored: boolean;
-  loadNames: ((voteId: string) => Promise<Names>) | undefined;
+  loadNames: ((voteId: string) => Promise<NamesById>) | undefined;
   /** Called with whether the voters differ from the member list that the user has chosen as a file. */
   onCompared(differs: boolean): void;
 }
 
 /** Lists an archive's eligible voters, and lets the user compare them with a member list or check a receipt. */
 export default function ArchivedPeople({ source, isAnchored, loadNames, onCompared }: Props) {
-  const [namesFromFile, setNamesFromFile] = useState<Names | null>(null);
+  const [namesFromFile, setNamesFromFile] = useState<NamesById | null>(null);
   const people = useLoaded(async () => {
     const rolls = await readRolls(source);
-    const namesPerVote: Names[] = [];
+    const namesPerVote: NamesById[] = [];
     for (const { voteId } of rolls) {
       namesPerVote.push((await loadNames?.(voteId)) ?? new Map());
     }

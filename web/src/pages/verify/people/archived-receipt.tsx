@@ -3,7 +3,7 @@ import "../../chunks/ballot";
 import { useState } from "preact/hooks";
 import type { Schemas } from "../../../api/types";
 import { readReceipt } from "../../../audit/receipt";
-import type { Names } from "../../../audit/register/people-file";
+import type { NamesById } from "../../../audit/register/people-file";
 import type { ArchiveSource } from "../../../audit/verify/files/archive";
 import { ChoiceSummary } from "../../../ballots/choice-summary";
 import { Notice } from "../../../components/page/notice";
@@ -21,7 +21,7 @@ const checkText = messages<typeof import("../../../i18n/check.en.json")>("check"
 
 export interface VerifiedArchive {
   source: ArchiveSource;
-  names: Names;
+  names: NamesById;
 }
 
 interface Props {

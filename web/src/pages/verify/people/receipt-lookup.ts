@@ -5,7 +5,7 @@ import { nestedArchive } from "../../../audit/register/roll";
 import { Archive, type ArchiveSource } from "../../../audit/verify/files/archive";
 import { Findings } from "../../../audit/verify/findings";
 import type { ShownVote } from "../../../audit/verify/records";
-import { placeInResult } from "../../../audit/verify/verify-receipt";
+import { receiptStatusInResult } from "../../../audit/verify/verify-receipt";
 import { canonicalJson } from "../../../crypto/canonical-json";
 
 export interface ReceiptLookup {
@@ -36,5 +36,5 @@ export async function findReceiptInArchive(kept: KeptReceipt, source: ArchiveSou
     findings.require(receipt.rulesHash === vote.result.rulesHash, "receipt-other") &&
     (!receiptSignature ||
       findings.require(await isReceiptSigned(canonicalJson(receipt), receiptSignature, keys), "receipt-signature"));
-  return { findings, vote, place: isGenuine && read ? placeInResult(kept, read, findings) : null };
+  return { findings, vote, place: isGenuine && read ? receiptStatusInResult(kept, read, findings) : null };
 }

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { compare, type Difference } from "../../../audit/register/comparison";
-import { labelOf, type Names, type Person, readRegister } from "../../../audit/register/people-file";
+import { compareWithRegister, type RegisterDifference } from "../../../audit/register/comparison";
+import { type ListedPerson, type NamesById, personLabel, readRegister } from "../../../audit/register/people-file";
 import type { Roll } from "../../../audit/register/roll";
 import { Notice } from "../../../components/page/notice";
 import { Section } from "../../../components/page/page";
@@ -16,13 +16,13 @@ const MAX_SHOWN = 500;
 
 interface Props {
   rolls: readonly Roll[];
-  names: Names;
+  names: NamesById;
   onCompared(differs: boolean): void;
 }
 
 /** Compares each vote's eligible voters (its roll) with a member list that the auditor chooses as a file. */
 export function RegisterComparison({ rolls, names, onCompared }: Props) {
-  const [register, setRegister] = useState<{ people: Person[]; file: string } | null>(null);
+  const [register, setRegister] = useState<{ people: ListedPerson[]; file: string } | null>(null);
   return (
     <div data-no-report={register ? undefined : true}>
       <Section title={text("register")}>
@@ -42,9 +42,15 @@ export function RegisterComparison({ rolls, names, onCompared }: Props) {
   );
 }
 
-function ComparisonResult({ rolls, names, people, file, onCompared }: Props & { people: Person[]; file: string }) {
+function ComparisonResult({
+  rolls,
+  names,
+  people,
+  file,
+  onCompared,
+}: Props & { people: ListedPerson[]; file: string }) {
   const compared = useMemo(
-    () => rolls.map((roll) => ({ roll, all: compare(people, roll, names) })),
+    () => rolls.map((roll) => ({ roll, all: compareWithRegister(people, roll, names) })),
     [rolls, names, people],
   );
   const needsNames = names.size === 0 && !people.some(({ id }) => id);
@@ -85,11 +91,13 @@ function ComparisonResult({ rolls, names, people, file, onCompared }: Props & { 
   );
 }
 
-function DifferenceText({ listed, voter, roll, names }: Difference & { roll: Roll; names: Names }) {
+function DifferenceText({ listed, voter, roll, names }: RegisterDifference & { roll: Roll; names: NamesById }) {
   return (
     <div>
       <p>
-        <strong>{listed ? <bdi>{labelOf(listed)}</bdi> : voter && <VoterName voter={voter} names={names} />}</strong>
+        <strong>
+          {listed ? <bdi>{personLabel(listed)}</bdi> : voter && <VoterName voter={voter} names={names} />}
+        </strong>
       </p>
       <p>{text(listed ? (voter ? "register.weight" : "register.missing") : "register.added")}</p>
       <p class="brief-facts">

@@ -1,6 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
-import type { Names } from "../../../audit/register/people-file";
-import { nameOf, type Roll, STATUSES, type Voter } from "../../../audit/register/roll";
+import type { NamesById } from "../../../audit/register/people-file";
+import { type Roll, VOTER_STATUSES, type Voter, voterName } from "../../../audit/register/roll";
 import { Button } from "../../../components/form/button";
 import { Select } from "../../../components/form/field";
 import { PeopleTable, PersonRow } from "../../../components/list/people-table";
@@ -19,8 +19,8 @@ export function showAmount(amount: string, { weightUnit }: Roll): string {
   return formatWeight(amount.replace(".", ""), { weightDecimals: amount.split(".")[1]?.length, weightUnit });
 }
 
-export function VoterName({ voter, names }: { voter: Voter; names: Names }) {
-  const name = voter.wallet ? "" : nameOf(voter, names);
+export function VoterName({ voter, names }: { voter: Voter; names: NamesById }) {
+  const name = voter.wallet ? "" : voterName(voter, names);
   return (
     <>
       {name ? (
@@ -36,18 +36,20 @@ export function VoterName({ voter, names }: { voter: Voter; names: Names }) {
 }
 
 /** A searchable list of a vote's eligible voters (its roll), with their weights and whether they have voted. */
-export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: Names }) {
+export function VoterList({ rolls, names }: { rolls: readonly Roll[]; names: NamesById }) {
   const [rollIndex, setRollIndex] = useState(0);
   const [search, setSearch] = useState("");
   const [shown, setShown] = useState(PAGE_SIZE);
   const roll = rolls[rollIndex] as Roll;
   const sorted = useMemo(() => {
     const { compare } = new Intl.Collator(language());
-    const named = roll.voters.map((voter) => ({ voter, name: nameOf(voter, names) }));
+    const named = roll.voters.map((voter) => ({ voter, name: voterName(voter, names) }));
     return named.sort((one, other) => +!one.name - +!other.name || compare(one.name, other.name));
   }, [roll, names]);
   const found = sorted.filter(({ voter, name }) => `${name} ${voter.id}`.toLowerCase().includes(search.toLowerCase()));
-  const counts = STATUSES.map((status) => [status, roll.voters.filter((one) => one.status === status).length] as const);
+  const counts = VOTER_STATUSES.map(
+    (status) => [status, roll.voters.filter((one) => one.status === status).length] as const,
+  );
   return (
     <div class="stack" data-no-report>
       {rolls.length > 1 && (

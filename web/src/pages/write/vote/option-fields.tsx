@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { Profile } from "../../../ballots/candidates";
+import type { CandidateProfile } from "../../../ballots/candidates";
 import { Button } from "../../../components/form/button";
 import { Field } from "../../../components/form/field";
 import { lazy } from "../../../components/loading/lazy";
@@ -13,7 +13,7 @@ const text = messages<typeof import("../../../i18n/write.en.json")>("write");
 
 const ProfileFields = lazy(() => import("./profile-fields"), ["files"], null, "at-once");
 
-const NO_PROFILE: Profile = { photo: null, statement: "" };
+const NO_PROFILE: CandidateProfile = { photo: null, statement: "" };
 
 interface Props {
   /** The prefix of the field names. */
@@ -30,7 +30,7 @@ export function OptionFields({ path = "", system, value, onChange }: Props) {
   // A photo upload finishes later, so it must read the latest values instead of those it started with.
   const latest = useRef(value);
   latest.current = value;
-  const setProfile = (at: number, changed: Partial<Profile>) => {
+  const setProfile = (at: number, changed: Partial<CandidateProfile>) => {
     const current = latest.current;
     onChange({
       ...current,

@@ -1,7 +1,7 @@
 // The options of a draft as the form holds them, and their validation.
 
 import type { FieldProblem } from "../../../api/problem";
-import type { Profile } from "../../../ballots/candidates";
+import type { CandidateProfile } from "../../../ballots/candidates";
 import { messages } from "../../../i18n/messages";
 import type { System } from "../draft-rules";
 import { errorIf, TEXT_LIMITS, validateLength } from "../validation";
@@ -17,7 +17,7 @@ const MAX_SEATS = 500;
 
 export interface OptionValues {
   choices: readonly string[];
-  profiles: readonly (Profile | undefined)[];
+  profiles: readonly (CandidateProfile | undefined)[];
   /** The cost of each option, in a budget vote. */
   costs: readonly string[];
   budget: string;

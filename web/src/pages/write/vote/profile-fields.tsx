@@ -1,6 +1,6 @@
 // The fields of a candidate's photo and statement.
 import { useContext } from "preact/hooks";
-import type { Profile } from "../../../ballots/candidates";
+import type { CandidateProfile } from "../../../ballots/candidates";
 import { TextArea } from "../../../components/form/field";
 import { Picture } from "../../../components/picture/picture";
 import { PictureField } from "../../../files/picture-field";
@@ -13,8 +13,8 @@ interface Props {
   name: string;
   /** The name of the statement's field. */
   field: string;
-  value: Profile;
-  onChange(changed: Partial<Profile>): void;
+  value: CandidateProfile;
+  onChange(changed: Partial<CandidateProfile>): void;
 }
 
 export default function ProfileFields({ name, field, value, onChange }: Props) {

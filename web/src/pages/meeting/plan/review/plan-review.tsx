@@ -1,6 +1,6 @@
 import "../../../chunks/plan";
 import { api } from "../../../../api/client";
-import { forget } from "../../../../api/queries";
+import { evictResponse } from "../../../../api/queries";
 import { useIdempotencyKey } from "../../../../api/use-idempotency-key";
 import { ActionButton } from "../../../../components/form/action-button";
 import { Button } from "../../../../components/form/button";
@@ -45,7 +45,7 @@ function Review({ live, register, onEdit }: Props & OfficerProps) {
     await api
       .post("/api/v1/meetings/{id}/notice", { path: { id }, ifMatch: etag, key: keyOf(etag) })
       .catch(reloadAndRethrow(live));
-    forget("/api/v1/meetings/{id}", { path: { id }, query: {} });
+    evictResponse("/api/v1/meetings/{id}", { path: { id }, query: {} });
     toast(text("sent"));
     await navigate(letters.length > 0 ? `/m/${id}/letters` : `/m/${id}`, { replace: true });
   };

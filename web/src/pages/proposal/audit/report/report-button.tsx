@@ -1,7 +1,7 @@
 import type { RefObject } from "preact";
 import { formatFingerprint } from "../../../../audit/log/note";
 import type { ArchiveSource } from "../../../../audit/verify/files/archive";
-import type { Signed, Verification } from "../../../../audit/verify/verify-vote";
+import type { SignedArchive, Verification } from "../../../../audit/verify/verify-vote";
 import { ActionButton } from "../../../../components/form/action-button";
 import { Icon } from "../../../../components/picture/icon";
 import { messages } from "../../../../i18n/messages";
@@ -40,7 +40,7 @@ export function ReportButton({ of, title, spaceOf }: Props) {
 }
 
 /** The JSON for a verdict's `data-facts` attribute: the file, source of trust, key and checkpoint that were used. */
-export function reportFacts({ read, anchor }: Verification<Signed>, source?: ArchiveSource): string {
+export function reportFacts({ read, anchor }: Verification<SignedArchive>, source?: ArchiveSource): string {
   return JSON.stringify([
     [text("report.file"), source instanceof File ? source.name : null],
     [text("report.anchor"), text(`report.anchor.${anchor ?? "none"}`)],

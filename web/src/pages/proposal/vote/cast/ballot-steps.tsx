@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { NewcomerPrompt } from "../../../../account/newcomer-prompt";
-import { forget } from "../../../../api/queries";
+import { evictResponse } from "../../../../api/queries";
 import type { Schemas } from "../../../../api/types";
 import { NextVoteLink } from "../next-vote-link";
 import { SealedOptions } from "../option-list";
@@ -58,7 +58,7 @@ export function BallotSteps({ proposal, ballot, weight, signer, onStored }: Ball
     setChanging(false);
     setUnsent(null);
     onStored({ choice: receipt.choice, reason, receipt });
-    forget("/api/v1/proposals/{id}/ballot/status", { path: { id } });
+    evictResponse("/api/v1/proposals/{id}/ballot/status", { path: { id } });
   };
   if (unsent !== null && !hasArrived) {
     return <UnsentBallot proposal={proposal} sent={unsent} onStored={finish} onDrop={() => setUnsent(null)} />;

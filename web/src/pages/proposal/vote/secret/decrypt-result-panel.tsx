@@ -9,7 +9,7 @@ import { canHash } from "../../../../crypto/sha256";
 import { formatTime } from "../../../../i18n/dates";
 import { messages } from "../../../../i18n/messages";
 import type { Opening } from "../../../../trustee/open-totals";
-import { codesOf, keepSheet } from "../../../../trustee/sheet";
+import { storedCodesOf, storeSheet } from "../../../../trustee/sheet";
 import { TrusteeKeys } from "../../../../trustee/trustee-code";
 import { CodeForm } from "../../../../trustee/views/code-form";
 import { SaveCheckpointButton } from "../../audit/discrepancies";
@@ -45,7 +45,7 @@ export default function DecryptResultPanel({
     return Promise.any(tried).catch(() => null);
   };
   const verifyBallots = async (): Promise<Step> => {
-    const own = await findOwnShare(codesOf(userId));
+    const own = await findOwnShare(storedCodesOf(userId));
     if (own === null) {
       return "code";
     }
@@ -84,7 +84,7 @@ export default function DecryptResultPanel({
             action={text("code.use")}
             isRight={async (code) => (await findOwnShare([code])) !== null}
             onSheet={(sheet) => {
-              keepSheet(sheet, userId);
+              storeSheet(sheet, userId);
               return check();
             }}
           />

@@ -1,21 +1,21 @@
 // Checks the ballots that proxy holders cast for other members (givers). Each needs a delegation of the giver's whole
 // weight, and must precede the giver's own ballots.
-import type { Schemas } from "../../../api/types";
-import type { Rules } from "../../../count/model";
-import type { Electorate } from "../electorate";
-import type { Findings } from "../findings";
-import type { Label } from "../records";
+import type { Schemas } from "../../api/types";
+import type { Rules } from "../../count/model";
+import type { Electorate } from "./electorate";
+import type { Findings } from "./findings";
+import type { VoterLabel } from "./records";
 
 export class ProxyHolderBallots {
   /** For each giver whose counted ballot a holder has cast, that holder. */
   readonly castBy = new Map<string, string>();
-  private readonly byGiver = new Map<string, Label[]>();
+  private readonly byGiver = new Map<string, VoterLabel[]>();
   /** The weight for which each holder has cast separate ballots. */
   private readonly separate = new Map<string, bigint>();
   private readonly isFinal: boolean;
 
   constructor(
-    { rules, isOfMeeting, labels }: { rules: Rules; isOfMeeting: boolean; labels: Iterable<Label> },
+    { rules, isOfMeeting, labels }: { rules: Rules; isOfMeeting: boolean; labels: Iterable<VoterLabel> },
     private readonly electorate: Electorate,
     private readonly findings: Findings,
   ) {
