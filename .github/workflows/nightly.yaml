@@ -48,6 +48,9 @@ jobs:
       METRICS_SERVER_CHARTS: ${{ vars.METRICS_SERVER_CHARTS }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The cluster tests build the previous release from the history.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -1,13 +1,17 @@
 # The chart as the cluster tests install it: databases, cache and broker of its own, everything that watches on.
 global:
   trial: {enabled: true}
+  # Wallets need one. The tests follow no link to it.
+  publicUrl: http://localhost:8080
 # All nodes may be one small machine, and at times half of the pods are starting. Under such pressure requests of CPU say who
 # goes first: what ballots pass, then the other services; and the quick compiler alone leaves more for others.
 user-service:
+  # An anvil on the machine of the tests. They create the Secret, and allow its address in the network policy.
+  chains: [{id: 31337, name: Local chain, secretName: chain, leadSeconds: 1, callsPerDay: 1000000000}]
   env:
     DAO_SESSIONS_SECURE_COOKIE: "false"
-    # The load renews no tokens, and a rollout can take more than their usual ten minutes.
-    DAO_TOKENS_LIFETIME: PT25M
+    # The load renews no tokens, and a meeting lasts through an upgrade and the loss of a node.
+    DAO_TOKENS_LIFETIME: PT1H
     DAO_DB_ACQUISITION_TIMEOUT: &connection 20s
   javaOpts: &quick -XX:TieredStopAtLevel=1
   resources: {requests: {cpu: 70m}}

@@ -6,12 +6,13 @@ import com.rechain.dao.devstack.binaries.ChainBinaries;
 import com.rechain.dao.devstack.launch.Folders;
 import com.rechain.dao.devstack.port.Ports;
 import com.rechain.dao.devstack.process.ProcessSpec;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Runs Foundry's anvil as a chain with finality, old states and Multicall3. */
 public final class Anvil implements AutoCloseable {
@@ -29,7 +30,7 @@ public final class Anvil implements AutoCloseable {
     private final LocalChain chain;
     private final Path cache;
     private final int proxyPort = Ports.free(1)[0];
-    private @Nullable MiningProxy proxy;
+    private final List<MiningProxy> proxies = new ArrayList<>();
 
     private Anvil(Path state, int port, String... options) {
         this.cache = state.resolve(NAME).resolve("old-states");
@@ -87,7 +88,7 @@ public final class Anvil implements AutoCloseable {
             chain.mine(1);
             chain.finalizeAll();
         }
-        proxy = new MiningProxy(chain, proxyPort);
+        proxies.add(new MiningProxy(chain, new InetSocketAddress("127.0.0.1", proxyPort)));
     }
 
     public LocalChain chain() {
@@ -103,11 +104,20 @@ public final class Anvil implements AutoCloseable {
         return "http://127.0.0.1:" + proxyPort;
     }
 
+    /**
+     * Opens a mining proxy at another address of this machine, and returns its port. Anyone who
+     * reaches that address can control the chain.
+     */
+    public int advanceAt(InetAddress address) {
+        MiningProxy proxy = new MiningProxy(chain, new InetSocketAddress(address, 0));
+        proxies.add(proxy);
+        return proxy.port();
+    }
+
     @Override
     public void close() {
-        if (proxy != null) {
-            proxy.close();
-        }
+        proxies.forEach(MiningProxy::close);
+        proxies.clear();
         server.stop();
     }
 }

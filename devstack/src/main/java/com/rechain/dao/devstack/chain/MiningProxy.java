@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -22,12 +21,10 @@ final class MiningProxy implements AutoCloseable {
     private final HttpServer server;
     private LocalChain.@Nullable Block lastMined;
 
-    MiningProxy(LocalChain chain, int port) {
+    MiningProxy(LocalChain chain, InetSocketAddress address) {
         this.chain = chain;
         try {
-            server =
-                    HttpServer.create(
-                            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port), 0);
+            server = HttpServer.create(address, 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -35,6 +32,10 @@ final class MiningProxy implements AutoCloseable {
         server.createContext("/", this::forward);
         // The server's thread inherits the daemon flag, so it does not keep the JVM alive.
         Thread.ofVirtual().start(server::start);
+    }
+
+    int port() {
+        return server.getAddress().getPort();
     }
 
     @Override

@@ -8,16 +8,31 @@ import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.perf.load.LoadResult;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** No request fails while an operator upgrades or rolls back the release, or drains a node. */
+/**
+ * No request fails while an operator drains a node, or rolls back to the previous release. This
+ * class runs last, because it leaves that release running.
+ */
+@Order(Integer.MAX_VALUE)
 @Isolated("has the platform to itself")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DisruptionIT {
     private static final int RATE = Cluster.load(100);
     private static final int MIN_REQUESTS = Cluster.load(20_000);
 
-    private final Release release = Release.get();
+    private final Release release = Release.beginningWithPrevious();
+
+    /** Upgrades the release if this class runs alone. */
+    @BeforeEach
+    void runThisVersion() {
+        release.deploy(Release.VERSION);
+    }
 
     @AfterEach
     void awaitAllPods() {
@@ -25,29 +40,7 @@ class DisruptionIT {
     }
 
     @Test
-    void noRequestFailsWhileTheReleaseIsUpgradedToOtherImagesAndRolledBack() {
-        Runnable upgrade = () -> release.deploy(Release.NEXT_VERSION, "--wait=false");
-        Runnable rollback = () -> Cluster.helm("rollback", Release.NAME, "-n", release.namespace());
-
-        assertNoRequestFails("helm upgrade", () -> release.rollOut(upgrade));
-
-        assertThat(
-                        release.kubectl(
-                                "get",
-                                "pods",
-                                "-l",
-                                "app.kubernetes.io/name=gateway",
-                                "-o",
-                                "yaml"))
-                .contains(":" + Release.NEXT_VERSION);
-
-        assertNoRequestFails("helm rollback", () -> release.rollOut(rollback));
-
-        assertThat(release.kubectl("get", "deployments", "-o", "wide"))
-                .doesNotContain(":" + Release.NEXT_VERSION);
-    }
-
-    @Test
+    @Order(1)
     void noRequestFailsWhileANodeIsDrained() {
         String node = ExpendableNode.occupiedBy(release);
         try {
@@ -64,6 +57,18 @@ class DisruptionIT {
         } finally {
             Cluster.kubectl("uncordon", node);
         }
+    }
+
+    @Test
+    @Order(2)
+    void noRequestFailsDuringARollbackToThePreviousRelease() {
+        Runnable rollback =
+                () -> Cluster.helm("rollback", Release.NAME, "1", "-n", release.namespace());
+
+        assertNoRequestFails(
+                "helm rollback to " + Release.PREVIOUS, () -> release.rollOut(rollback));
+
+        assertThat(release.imageTags()).containsExactly(Release.PREVIOUS);
     }
 
     private static void assertNoRequestFails(String what, Runnable disruption) {

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -102,19 +103,19 @@ class ExternalServicesIT {
         secret(
                 "shared",
                 "internal=" + plain(trial, "internal"),
-                "key-encryption=" + plain(trial, "key-encryption"));
+                "key-encryption=" + plain(trial, "key-encryption"),
+                // Both releases write the same log, so they need the same keys.
+                "public-log=" + plain(trial, "public-log"),
+                "secret-ballots=" + plain(trial, "secret-ballots"));
     }
 
-    private void secret(String name, String first, String second) {
-        Cluster.kubectl(
-                "create",
-                "secret",
-                "generic",
-                name,
-                "-n",
-                namespace,
-                "--from-literal=" + first,
-                "--from-literal=" + second);
+    private void secret(String name, String... entries) {
+        List<String> words =
+                new ArrayList<>(List.of("create", "secret", "generic", name, "-n", namespace));
+        for (String entry : entries) {
+            words.add("--from-literal=" + entry);
+        }
+        Cluster.kubectl(words.toArray(String[]::new));
     }
 
     private static String plain(JsonNode data, String key) {

@@ -68,6 +68,14 @@ class NetworkPolicyIT {
         assertThat(release.reaches(podOf(from), podAddress(component), port)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"user-service, true", "voting-service, false", "gateway, false"})
+    void onlyUserServiceReachesTheChain(String from, boolean allowed) {
+        ClusterChain chain = release.chain();
+
+        assertThat(release.reaches(podOf(from), chain.host(), chain.port())).isEqualTo(allowed);
+    }
+
     private boolean reaches(String pod, String component, int port) {
         startUnrelatedPod(pod);
         return release.reaches(pod, podAddress(component), port);

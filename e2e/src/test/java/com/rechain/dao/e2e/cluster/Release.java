@@ -8,21 +8,31 @@ import com.rechain.dao.services.ServiceName;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Installs the Helm chart once for all tests, with {@code cluster/values.yaml}, and deletes its
  * namespace when the JVM ends. Databases, Redis, Kafka and media-service run on the first node, so
- * that a test can stop the other one.
+ * that a test can stop the other one. In a run of all tests, it begins as the previous release: the
+ * first test upgrades it, and the last one rolls it back.
  */
 public final class Release {
     /** The tag of the images under test. */
     static final String VERSION = System.getenv().getOrDefault("DAO_VERSION", "dev");
 
-    /** Another tag of the same images, to test upgrades. */
-    static final String NEXT_VERSION = VERSION + "-next";
+    /**
+     * The commit of the previous release. {@code ./dao test --cluster} builds its images with this
+     * tag, and extracts its chart.
+     */
+    static final String PREVIOUS = System.getProperty("dao.cluster.previous");
 
     static final String NAME = "dao";
     static final String CHART = "helm/rechain-dao";
+
+    private static final String PREVIOUS_CHART = "target/previous-release/" + CHART;
+
+    private static volatile String firstVersion = VERSION;
 
     private static final class Installed {
         private static final Release RELEASE = install();
@@ -33,13 +43,25 @@ public final class Release {
     }
 
     private final String namespace;
+    private final ClusterChain chain;
 
-    private Release(String namespace) {
+    private Release(String namespace, ClusterChain chain) {
         this.namespace = namespace;
+        this.chain = chain;
     }
 
     public static Release get() {
         return Installed.RELEASE;
+    }
+
+    /** Like {@link #get}, but installs the previous release if nothing is installed yet. */
+    static Release beginningWithPrevious() {
+        firstVersion = PREVIOUS;
+        return get();
+    }
+
+    ClusterChain chain() {
+        return chain;
     }
 
     String namespace() {
@@ -86,13 +108,17 @@ public final class Release {
                                 "upgrade",
                                 "--install",
                                 NAME,
-                                CHART,
+                                version.equals(PREVIOUS) ? PREVIOUS_CHART : CHART,
                                 "-n",
                                 namespace,
                                 "-f",
                                 "e2e/src/test/resources/cluster/values.yaml",
                                 "--set",
                                 "global.image.tag=" + version,
+                                "--set-json",
+                                "global.networkPolicy.chains=" + chain.networkPolicy(),
+                                // The last test rolls back to the first revision.
+                                "--history-max=0",
                                 "--wait",
                                 "--timeout",
                                 "8m"));
@@ -136,6 +162,16 @@ public final class Release {
                 .toList();
     }
 
+    /** The image tags of the services' pods that are not being stopped. */
+    Set<String> imageTags() {
+        return Cluster.get("pods", "-n", namespace, "-l", "app.kubernetes.io/component=service")
+                .path("items")
+                .valueStream()
+                .filter(pod -> !pod.path("metadata").has("deletionTimestamp"))
+                .map(pod -> pod.at("/spec/containers/0/image").asText().replaceFirst(".*:", ""))
+                .collect(Collectors.toSet());
+    }
+
     /** Waits until the rollout of every service is complete. */
     void awaitSettled() {
         deployments().forEach(this::awaitRollout);
@@ -170,8 +206,15 @@ public final class Release {
 
     private static Release install() {
         push();
-        Release release = new Release(createNamespace("dao-e2e-" + ProcessHandle.current().pid()));
-        release.deploy(VERSION);
+        String namespace = createNamespace("dao-e2e-" + ProcessHandle.current().pid());
+        Release release = new Release(namespace, ClusterChain.start());
+        release.kubectl(
+                "create",
+                "secret",
+                "generic",
+                "chain",
+                "--from-literal=rpc-urls=" + release.chain.url());
+        release.deploy(firstVersion);
         return release;
     }
 
@@ -206,9 +249,8 @@ public final class Release {
                                 "rechain-dao/mail-catcher:" + VERSION));
         for (String service : ServiceName.texts()) {
             String image = "rechain-dao/" + service + ":";
-            Command.of("docker", "tag", image + VERSION, image + NEXT_VERSION).run();
             images.add(image + VERSION);
-            images.add(image + NEXT_VERSION);
+            images.add(image + PREVIOUS);
         }
         push.run(images.toArray(String[]::new));
     }

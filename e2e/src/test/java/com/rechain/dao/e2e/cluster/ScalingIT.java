@@ -28,8 +28,6 @@ class ScalingIT {
     @BeforeAll
     static void enableAutoscaling() {
         PrometheusAdapter.useRulesOfThisRepository();
-        // An earlier test may have left other images.
-        RELEASE.deploy(Release.VERSION);
         RELEASE.awaitSettled();
         List<String> before = pods();
         RELEASE.deploy(

@@ -4,47 +4,89 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.client.Reply;
-import com.rechain.dao.e2e.load.Traffic.Exchange;
 import com.rechain.dao.e2e.load.Traffic.Kind;
+import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
-/** Compares the receipts of voters with the ballots and the tally that the platform shows. */
+/** Compares the receipts of voters with the platform's ballots, tally and archive. */
 public final class AcknowledgedBallots {
     private AcknowledgedBallots() {}
 
     /** Fails if an acknowledged ballot is missing, or if the tally differs from a recount. */
     public static void reconcile(Vote vote, Traffic traffic) {
+        reconcile(
+                vote,
+                traffic.all().stream()
+                        .filter(exchange ->
+                                exchange.kind() == Kind.VOTE && exchange.status() / 100 == 2)
+                        .map(exchange -> Objects.requireNonNull(exchange.reply()).json())
+                        .toList());
+    }
+
+    /** The same for these receipts. */
+    public static void reconcile(Vote vote, List<JsonNode> receipts) {
         Map<String, JsonNode> ballots =
-                Waiting.until(vote::ballots, shown -> showsAll(shown, traffic));
-        for (Exchange exchange : traffic.all()) {
-            if (exchange.kind() == Kind.VOTE && exchange.status() / 100 == 2) {
-                assertShown(ballots, exchange.reply());
-            }
-        }
+                Waiting.until(vote::ballots, shown -> showsAll(shown, receipts));
+        receipts.forEach(receipt -> assertShown(ballots, receipt));
         Reply tally =
                 Waiting.until(
                         vote::tally, reply -> Vote.scores(reply).equals(recount(vote.ballots())));
         assertThat(tally.json().path("ballots").asInt()).isEqualTo(ballots.size());
     }
 
-    /** Ballots are listed from the replica, which may be behind. */
-    private static boolean showsAll(Map<String, JsonNode> ballots, Traffic traffic) {
-        return traffic.all().stream()
-                .filter(exchange -> exchange.kind() == Kind.VOTE && exchange.status() / 100 == 2)
-                .allMatch(exchange ->
-                        revision(ballots.get(exchange.reply().text("voterId")))
-                                >= revision(exchange.reply().json()));
+    /**
+     * Fails unless the verifier accepts an archive and finds each receipt in the log, even that of
+     * a ballot that was replaced later.
+     *
+     * @param page the path of a closed vote's page, or of a finished meeting's
+     * @param folder where the receipts are saved
+     */
+    public static void assertVerified(
+            String page, List<JsonNode> receipts, Path folder, String... options)
+            throws IOException {
+        assertThat(receipts).isNotEmpty();
+        List<String> words = new ArrayList<>(List.of(options));
+        for (int i = 0; i < receipts.size(); i++) {
+            Path file = Files.writeString(folder.resolve(i + ".json"), receipts.get(i).toString());
+            words.addAll(List.of("--receipt", file.toString()));
+        }
+
+        List<String> verdict =
+                Verifier.ofPage(page, words.toArray(String[]::new))
+                        .lines()
+                        .filter(line -> line.contains("WRONG") || !line.contains("our receipt"))
+                        .toList();
+
+        System.out.printf(
+                "%s with %d receipts:%n%s%n", page, receipts.size(), String.join("\n", verdict));
+        assertThat(verdict)
+                .noneMatch(line -> line.contains("WRONG"))
+                .anyMatch(line -> line.startsWith("VERIFIED: "));
     }
 
-    private static void assertShown(Map<String, JsonNode> ballots, Reply receipt) {
-        JsonNode shown = ballots.get(receipt.text("voterId"));
-        assertThat(shown).as("the ballot of %s", receipt.body()).isNotNull();
-        assertThat(revision(shown)).isGreaterThanOrEqualTo(revision(receipt.json()));
-        if (revision(shown) == revision(receipt.json())) {
-            assertThat(shown.path("ballotHash").asText()).isEqualTo(receipt.text("ballotHash"));
+    /** Ballots are listed from the replica, which may be behind. */
+    private static boolean showsAll(Map<String, JsonNode> ballots, List<JsonNode> receipts) {
+        return receipts.stream()
+                .allMatch(receipt ->
+                        revision(ballots.get(receipt.path("voterId").asText()))
+                                >= revision(receipt));
+    }
+
+    private static void assertShown(Map<String, JsonNode> ballots, JsonNode receipt) {
+        JsonNode shown = ballots.get(receipt.path("voterId").asText());
+        assertThat(shown).as("the ballot of %s", receipt).isNotNull();
+        assertThat(revision(shown)).isGreaterThanOrEqualTo(revision(receipt));
+        if (revision(shown) == revision(receipt)) {
+            assertThat(shown.path("ballotHash").asText())
+                    .isEqualTo(receipt.path("ballotHash").asText());
         }
     }
 

@@ -1,37 +1,48 @@
 package com.rechain.dao.e2e.load;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.rechain.dao.devstack.client.Reply;
 import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.e2e.people.Assembly;
 import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Vote;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.perf.load.LoadResult;
 import com.rechain.dao.perf.load.OpenLoop;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.load.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Sends requests at a fixed rate: of ten requests, seven read lists, one reads a tally and two cast
- * ballots. Never retries, so that every failure is counted.
+ * Sends requests at a fixed rate: of ten requests, seven read lists, one reads a tally (in a
+ * meeting the floor, because the tally is hidden) and two cast ballots. Never retries, so that
+ * every failure is counted.
  */
 public final class MixedLoad {
     private static final int ROUND = 10;
     private static final int WARM_MILLIS = 500;
     private static final Duration PIECE = Duration.ofSeconds(10);
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Vote vote;
     private final int rate;
     private final boolean signedIn;
+    private final Optional<Assembly> meeting;
+    private final Consumer<JsonNode> receipts;
 
     /** Part of the idempotency keys, so that no load only repeats the ballots of an earlier one. */
     private final UUID id = UUID.randomUUID();
@@ -39,22 +50,40 @@ public final class MixedLoad {
     private long begun;
 
     private MixedLoad(Vote vote, int rate, boolean signedIn) {
+        this(vote, rate, signedIn, Optional.empty(), _ -> {});
+    }
+
+    private MixedLoad(
+            Vote vote,
+            int rate,
+            boolean signedIn,
+            Optional<Assembly> meeting,
+            Consumer<JsonNode> receipts) {
+        this.meeting = meeting;
+        this.receipts = receipts;
         this.signedIn = signedIn;
         this.vote = vote;
         this.rate = rate;
     }
 
-    /** Sends {@code rate} requests a second for {@code duration}, beginning now. */
-    public static CompletableFuture<LoadResult> on(Vote vote, int rate, Duration duration) {
-        return new MixedLoad(vote, rate, false).start(duration);
+    /**
+     * Prepares a load on the open vote of a meeting. It passes each receipt to {@code receipts}.
+     */
+    public static MixedLoad inMeeting(
+            Assembly meeting, Vote vote, int rate, Consumer<JsonNode> receipts) {
+        return new MixedLoad(vote, rate, false, Optional.of(meeting), receipts);
     }
 
-    /** The same with lists of members, which the cache of the gateway does not answer. */
+    /**
+     * Sends {@code rate} requests a second for {@code duration}, beginning now. Members read the
+     * lists, so the cache of the gateway does not answer them.
+     */
     public static CompletableFuture<LoadResult> signedIn(Vote vote, int rate, Duration duration) {
         return new MixedLoad(vote, rate, true).start(duration);
     }
 
-    private CompletableFuture<LoadResult> start(Duration duration) {
+    /** Sends this load for {@code duration}, beginning now. */
+    public CompletableFuture<LoadResult> start(Duration duration) {
         return CompletableFuture.supplyAsync(
                 () -> run(piece -> piece.totalDuration().compareTo(duration) >= 0),
                 Executors.newVirtualThreadPerTaskExecutor());
@@ -65,11 +94,15 @@ public final class MixedLoad {
      * and at least {@code requests} have been sent.
      */
     public static LoadResult during(Vote vote, int rate, long requests, Runnable disruption) {
-        MixedLoad load = new MixedLoad(vote, rate, false);
+        Waiting.until(vote::tally, Reply::succeeded);
+        return new MixedLoad(vote, rate, false).during(requests, disruption);
+    }
+
+    /** The same with this load. */
+    public LoadResult during(long requests, Runnable disruption) {
         try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
-            Waiting.until(vote::tally, Reply::succeeded);
             Future<?> disrupting = thread.submit(disruption);
-            LoadResult result = load.run(so -> disrupting.isDone() && so.sent() >= requests);
+            LoadResult result = run(so -> disrupting.isDone() && so.sent() >= requests);
             disrupting.get();
             return result;
         } catch (ExecutionException e) {
@@ -141,10 +174,16 @@ public final class MixedLoad {
 
     private PlannedRequest request(long number) {
         return switch ((int) (number % ROUND)) {
-            case 0, 5 -> printingFailures("ballot", ballot(number));
-            case 1 -> printingFailures("tally", PlannedRequest.get(vote.path() + "/tally"));
-            default -> printingFailures("list", list(number));
+            case 0, 5 -> ballot(number).andThen(this::noteBallot);
+            case 1 -> standing(number).andThen(answer -> printFailure("tally or floor", answer));
+            default -> list(number).andThen(answer -> printFailure("list", answer));
         };
+    }
+
+    private PlannedRequest standing(long number) {
+        return meeting.map(held ->
+                        PlannedRequest.get(held.path("/floor"), member(number).accessToken()))
+                .orElseGet(() -> PlannedRequest.get(vote.path() + "/tally"));
     }
 
     private PlannedRequest list(long number) {
@@ -162,14 +201,23 @@ public final class MixedLoad {
     /**
      * Prints the response of a failed request. Its status alone does not say which process failed.
      */
-    private static PlannedRequest printingFailures(String what, PlannedRequest request) {
-        return request.andThen(answer -> {
-            if (answer.status() / 100 != 2) {
-                System.out.printf(
-                        "%s a %s was answered %s %s%n",
-                        Instant.now(), what, answer.head().replace("\r\n", "; "), answer.body());
+    private static void printFailure(String what, Response answer) {
+        if (answer.status() / 100 != 2) {
+            System.out.printf(
+                    "%s a %s was answered %s %s%n",
+                    Instant.now(), what, answer.head().replace("\r\n", "; "), answer.body());
+        }
+    }
+
+    private void noteBallot(Response answer) {
+        printFailure("ballot", answer);
+        if (answer.status() / 100 == 2) {
+            try {
+                receipts.accept(JSON.readTree(answer.body()));
+            } catch (JsonProcessingException e) {
+                throw new IllegalStateException("This is no receipt: " + answer.body(), e);
             }
-        });
+        }
     }
 
     private PlannedRequest ballot(long number) {

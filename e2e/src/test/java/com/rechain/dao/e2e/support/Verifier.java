@@ -48,8 +48,8 @@ public final class Verifier {
     }
 
     /** The verifier's output for the page of a vote or a meeting in a public space. */
-    public static String ofPage(String path) {
-        return run("", Platform.url().resolve(path).toString());
+    public static String ofPage(String path, String... options) {
+        return run("", Platform.url().resolve(path).toString(), options);
     }
 
     /** The verifier's output for the archive in a file, which it compares with the log. */
@@ -59,13 +59,12 @@ public final class Verifier {
 
     private static String output(
             String platform, String proposalId, String token, String... options) {
-        return run(
-                token,
-                Stream.concat(Stream.of(platform + "/p/" + proposalId), Stream.of(options))
-                        .toArray(String[]::new));
+        return run(token, platform + "/p/" + proposalId, options);
     }
 
-    private static String run(String token, String... words) {
+    private static String run(String token, String subject, String... options) {
+        String[] words =
+                Stream.concat(Stream.of(subject), Stream.of(options)).toArray(String[]::new);
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, UTF_8);
 

@@ -18,15 +18,12 @@ import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Suite;
 import com.rechain.dao.e2e.support.Verifier;
 import com.rechain.dao.e2e.support.Vote;
-import com.rechain.dao.e2e.support.Waiting;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
@@ -38,8 +35,7 @@ class TokenJourneyIT {
     private final ApiClient anyone = Platform.anyone();
     private final LocalChain chain = Suite.get().chain();
     private final DemoToken token = DemoToken.deploy(chain);
-    private final String tokenPath =
-            "/api/v1/chains/" + LocalChain.ID + "/tokens/" + token.address();
+    private final String tokenPath = TokenSpace.path(token);
     private final Signer delegate = Signer.random();
     private final Signer buyer = Signer.random();
     private final String treasury = Signer.random().address();
@@ -52,7 +48,7 @@ class TokenJourneyIT {
     void holdersSignAndTheChainConfirmsTheCount() throws Exception {
         Signer returning = Signer.random();
         distribute(returning);
-        Community community = found();
+        Community community = TokenSpace.found(token, fund, List.of(treasury));
         Vote lasting = community.openVote(Duration.ofHours(1));
         // The first signatures load their code, which must not take the time of the short vote.
         cast(lasting, delegate, Vote.FOR).orFail();
@@ -104,40 +100,6 @@ class TokenJourneyIT {
                                 whole(5_000)));
         holders.forEach(holder -> balances.put(holder.address(), whole(1)));
         token.mint(balances);
-    }
-
-    private Community found() {
-        // A vote reads the chain as it was a second before its start.
-        Instant counted = chain.finalizeAll().time().plusSeconds(2);
-        SignedIn founder = SignedIn.withWallet(anyone, fund);
-        founder.api().put(tokenPath, Map.of()).orFail();
-        Map<String, Object> rule =
-                Map.of(
-                        "chainId",
-                        LocalChain.ID,
-                        "contract",
-                        token.address(),
-                        "excluded",
-                        List.of(treasury));
-        Reply space =
-                founder.api()
-                        .post(
-                                "/api/v1/spaces",
-                                Map.of(
-                                        "slug",
-                                        Community.freshHandle(),
-                                        "name",
-                                        "Holders",
-                                        "about",
-                                        "For a test",
-                                        "visibility",
-                                        "PUBLIC",
-                                        "token",
-                                        rule))
-                        .orFail();
-        Waiting.until(() -> founder.api().get(tokenPath).text("state"), "READY"::equals);
-        Waiting.until(Instant::now, counted::isBefore);
-        return new Community(UUID.fromString(space.text("id")), founder, List.of());
     }
 
     /** Reads are signed in, so that the gateway's cache does not answer them. */
