@@ -142,6 +142,16 @@ class CiRunTest {
         assertThat(folder.resolve("started")).content().contains(" .github/start-vitess ");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', up; 25; node-b killed; up; down", "KUBECONFIG=own, ''"})
+    void theClusterBesideTheCloneIsUsedUnlessAnotherIsNamed(String variable, String calls)
+            throws Exception {
+        Shell.run(folder, "sh \"$SOURCES/devstack/src/test/resources/ci-cluster.sh\"");
+
+        assertThat(ci(variable, "cluster")).startsWith("0 ");
+        assertThat(calls()).isEqualTo(calls);
+    }
+
     @Test
     void threeCommitsOfThePagesRunAllTheirFiles() throws Exception {
         String turns =
