@@ -2,8 +2,6 @@ package com.rechain.dao.backup;
 
 /** A failure that is reported to the user as one sentence, without a stack trace. */
 public final class BackupException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     static final String SERVER_FAILED = "A server or a disk has failed: ";
 
     public BackupException(String sentence) {

@@ -5,8 +5,6 @@ package com.rechain.dao.devstack.launch;
  * trace.
  */
 public class LaunchException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public LaunchException(String sentence) {
         super(sentence);
     }

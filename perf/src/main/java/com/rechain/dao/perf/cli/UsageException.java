@@ -2,8 +2,6 @@ package com.rechain.dao.perf.cli;
 
 /** A command was called with a wrong argument. The message is one sentence for the user. */
 public class UsageException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public UsageException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package com.rechain.dao.perf.load;
 
 /** A response is not HTTP/1.1, or uses a feature that the generator does not support. */
 final class MalformedResponseException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     MalformedResponseException(String message) {
         super(message);
     }

@@ -2,8 +2,6 @@ package com.rechain.dao.perf.peer;
 
 /** A program that the measurement needs is not installed; the message says how to install it. */
 public final class MissingToolException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     private final String sentence;
 
     MissingToolException(String sentence) {

@@ -39,8 +39,6 @@ public final class Sql {
 
     /** The database cannot be reached, or has refused a statement. */
     public static final class Failure extends IllegalStateException {
-        private static final long serialVersionUID = 1L;
-
         Failure(SQLException cause) {
             super("Failed to run SQL: " + cause.getMessage(), cause);
         }

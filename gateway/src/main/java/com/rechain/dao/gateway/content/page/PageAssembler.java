@@ -44,8 +44,6 @@ public final class PageAssembler {
 
     /** Aborts a page whose caller has already been sent an error. */
     static final class AlreadyAnsweredException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         AlreadyAnsweredException() {
             super("The caller has a response", null, false, false);
         }

@@ -4,8 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The storage can't be used now. */
 public class StoreException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean full;
 
     /** Appends the cause to the message, because transient failures are logged without it. */

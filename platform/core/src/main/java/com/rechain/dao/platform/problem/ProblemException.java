@@ -5,8 +5,6 @@ package com.rechain.dao.platform.problem;
  * infrastructure. Use cases return expected outcomes as sealed results instead.
  */
 public final class ProblemException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Problem problem;
 
     public ProblemException(Problem problem) {

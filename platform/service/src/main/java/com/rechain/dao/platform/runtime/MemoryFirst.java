@@ -43,8 +43,6 @@ public class MemoryFirst {
     }
 
     private static final class NotInMemory extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         NotInMemory() {
             super("The answer is not in memory", null, false, false);
         }

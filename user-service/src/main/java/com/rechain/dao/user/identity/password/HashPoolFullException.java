@@ -5,8 +5,6 @@ package com.rechain.dao.user.identity.password;
  * later.
  */
 public final class HashPoolFullException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     HashPoolFullException() {
         // Without stack trace and suppressed exceptions: in a flood they would cost too much.
         super("the hash pool is full", null, false, false);

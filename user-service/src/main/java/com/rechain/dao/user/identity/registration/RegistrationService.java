@@ -92,8 +92,6 @@ public class RegistrationService {
 
     /** Rolls the new account back. */
     private static final class MailboxTaken extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         MailboxTaken() {
             super("another account has this mailbox", null, false, false);
         }

@@ -2,8 +2,6 @@ package com.rechain.dao.gateway.content.site.brand;
 
 /** Thrown if a brand file cannot be used; stops the gateway's start and says why. */
 final class UnusableFileException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
     /**
      * @param file the name of the file
      * @param reason what is wrong and how to mend it, without a full stop at the end

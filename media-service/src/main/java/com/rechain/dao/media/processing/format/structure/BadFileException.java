@@ -2,8 +2,6 @@ package com.rechain.dao.media.processing.format.structure;
 
 /** A received file is invalid or unsafe, and is refused. */
 public final class BadFileException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final Flaw flaw;
 
     public BadFileException(Flaw flaw) {

@@ -5,8 +5,6 @@ package com.rechain.dao.platform.background.event;
  * letters.
  */
 public class PoisonEventException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public PoisonEventException(String reason) {
         super(reason);
     }

@@ -119,8 +119,6 @@ public class WarmUp implements HealthCheck {
 
     /** Thrown at the end of a write to roll back its transaction. */
     private static final class Rollback extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         Rollback() {
             super(null, null, false, false);
         }

@@ -2,8 +2,6 @@ package com.rechain.dao.platform.domain.token;
 
 /** user-service has not read all ERC-20 token balances for a vote yet; retry later. */
 public class ReadingIncompleteException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final WaitingFor waitingFor;
 
     ReadingIncompleteException(WaitingFor waitingFor) {

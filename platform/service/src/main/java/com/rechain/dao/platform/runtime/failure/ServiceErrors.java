@@ -25,8 +25,6 @@ public final class ServiceErrors {
 
     private static final class RemoteServerError extends ServerErrorException
             implements ResteasyReactiveClientProblem {
-        private static final long serialVersionUID = 1L;
-
         RemoteServerError(Response response) {
             super(response);
         }
@@ -34,8 +32,6 @@ public final class ServiceErrors {
 
     private static final class RemoteRefusal extends WebApplicationException
             implements ResteasyReactiveClientProblem {
-        private static final long serialVersionUID = 1L;
-
         RemoteRefusal(Response response) {
             super(response);
         }

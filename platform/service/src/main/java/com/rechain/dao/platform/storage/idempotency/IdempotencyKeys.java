@@ -123,8 +123,6 @@ public class IdempotencyKeys {
 
     /** Carries a response out of a transaction that must be rolled back. */
     private static final class UnsuccessfulResponse extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final transient Response response;
 
         UnsuccessfulResponse(Response response) {
@@ -139,8 +137,6 @@ public class IdempotencyKeys {
      * have done nothing yet, so they can retry.
      */
     private static final class ClaimLost extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         ClaimLost(SQLTransactionRollbackException cause) {
             super("Failed to claim an idempotency key", cause);
         }

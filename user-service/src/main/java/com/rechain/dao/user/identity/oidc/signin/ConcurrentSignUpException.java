@@ -5,8 +5,6 @@ package com.rechain.dao.user.identity.oidc.signin;
  * Rolls the transaction back, after which a second attempt succeeds.
  */
 final class ConcurrentSignUpException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     ConcurrentSignUpException() {
         super("taken by another request", null, false, false);
     }

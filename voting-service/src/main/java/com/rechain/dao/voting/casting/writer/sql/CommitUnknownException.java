@@ -5,8 +5,6 @@ import java.sql.SQLException;
 
 /** The connection was lost during the commit, so the batch of ballots may or may not be stored. */
 public final class CommitUnknownException extends SQLException {
-    private static final long serialVersionUID = 1L;
-
     private final transient BatchPlan plan;
 
     public CommitUnknownException(BatchPlan plan, SQLException cause) {

@@ -4,8 +4,6 @@ import com.rechain.dao.media.processing.picture.PictureRefusal;
 
 /** The picture can't be encoded. */
 public final class PictureRefusedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final PictureRefusal refusal;
 
     public PictureRefusedException(PictureRefusal refusal, String message) {

@@ -53,8 +53,6 @@ public class EventSender {
      * arrived.
      */
     public static final class NotSent extends Exception {
-        private static final long serialVersionUID = 1L;
-
         NotSent(Throwable cause) {
             super("the broker did not acknowledge: " + cause.getMessage(), cause);
         }

@@ -4,8 +4,6 @@ import com.rechain.dao.platform.problem.Problem;
 
 /** Carries a refusal out of a transaction that must be rolled back. */
 final class AnswerRefusedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Problem problem;
 
     AnswerRefusedException(Problem problem) {

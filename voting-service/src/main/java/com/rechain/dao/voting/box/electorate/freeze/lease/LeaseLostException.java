@@ -4,8 +4,6 @@ import java.util.UUID;
 
 /** The lease to freeze an electorate is lost, so the current transaction must roll back. */
 public class LeaseLostException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     public LeaseLostException(UUID proposalId) {
         super(
                 "Stopped freezing the electorate of proposal %s: another instance has taken over, or the vote was canceled"
