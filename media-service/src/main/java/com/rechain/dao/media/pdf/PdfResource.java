@@ -2,6 +2,7 @@ package com.rechain.dao.media.pdf;
 
 import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import io.quarkus.security.Authenticated;
 import io.smallrye.common.annotation.RunOnVirtualThread;
@@ -14,10 +15,6 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP route that typesets documents. */
@@ -45,17 +42,9 @@ public class PdfResource {
             summary = "Typesets a document as a tagged PDF, or as a DOCX file",
             description =
                     "The web app makes minutes with it. Nothing is stored. At most 8,000 blocks and cells, 300,000 characters, 100 QR codes, and 500 pictures of 16 MB in all.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The file",
-            content = {
-                @Content(
-                        mediaType = PDF,
-                        schema = @Schema(type = SchemaType.STRING, format = "binary")),
-                @Content(
-                        mediaType = DOCX,
-                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
-            })
+            mediaTypes = {PDF, DOCX})
     @Problems({"payload-too-large", "unavailable", "membership-unknown"})
     public Response typeset(@NotNull @Valid PdfRequest request) throws InterruptedException {
         return Response.ok(

@@ -33,6 +33,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -73,13 +74,7 @@ public class PartResource {
             operationId = "getUpload",
             summary = "Shows the file that an upload has become",
             description = "For clients that have not received the answer to the last part.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The file",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = FileView.class)))
+    @APIResponseSchema(value = FileView.class, responseDescription = "The file")
     @Problems("state-conflict: parts are missing")
     public Response file(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();
@@ -136,13 +131,9 @@ public class PartResource {
                     @Content(
                             mediaType = UploadHeaders.PART,
                             schema = @Schema(type = SchemaType.STRING, format = "binary")))
-    @APIResponse(
-            responseCode = "200",
-            description = "The same file was there already",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = FileView.class)))
+    @APIResponseSchema(
+            value = FileView.class,
+            responseDescription = "The same file was there already")
     @APIResponse(
             responseCode = "201",
             description = "The file is complete and stored",

@@ -29,9 +29,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -60,13 +59,7 @@ public class WebhookResource {
 
     @GET
     @Operation(operationId = "listWebhooks", summary = "Lists the webhooks of a space")
-    @APIResponse(
-            responseCode = "200",
-            description = "All webhooks",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = WebhookList.class)))
+    @APIResponseSchema(value = WebhookList.class, responseDescription = "All webhooks")
     public Response list(@PathParam("spaceId") UUID spaceId) {
         return refusal(spaceId)
                 .orElseGet(() ->
@@ -83,13 +76,10 @@ public class WebhookResource {
             description =
                     "Each chosen event is sent as a signed POST. The key is the one of the space's proposals: GET"
                             + " /api/v1/proposals/webhook-key.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = WebhookView.class,
             responseCode = "201",
-            description = "The webhook",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = WebhookView.class)))
+            responseDescription = "The webhook")
     @Problems({"webhooks-off", "too-many-webhooks", "idempotency-key-reused"})
     public Response add(
             @PathParam("spaceId") UUID spaceId,
@@ -110,13 +100,7 @@ public class WebhookResource {
             operationId = "webhook",
             summary = "Shows a webhook",
             description = "The ETag names the version.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The webhook",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = WebhookView.class)))
+    @APIResponseSchema(value = WebhookView.class, responseDescription = "The webhook")
     public Response webhook(
             @PathParam("spaceId") UUID spaceId, @PathParam("webhookId") UUID webhookId) {
         return refusal(spaceId)
@@ -130,13 +114,7 @@ public class WebhookResource {
     @Path("/{webhookId}")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(operationId = "setWebhook", summary = "Changes a webhook")
-    @APIResponse(
-            responseCode = "200",
-            description = "The webhook as it is now",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = WebhookView.class)))
+    @APIResponseSchema(value = WebhookView.class, responseDescription = "The webhook as it is now")
     @Problems("precondition-failed: it has changed since it was read")
     @Problems("precondition-required: send If-Match")
     public Response set(

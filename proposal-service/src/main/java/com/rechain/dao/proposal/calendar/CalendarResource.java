@@ -7,6 +7,7 @@ import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.Etags;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.request.IfNoneMatch;
@@ -27,15 +28,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -79,10 +77,7 @@ public class CalendarResource {
             description =
                     "An iCalendar feed (RFC 5545) with coming votes and those of the last 90 days, at most 1,000. Calendar apps can read the"
                             + " feed of a private space only at a secret address.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The calendar",
-            content = @Content(mediaType = CALENDAR, schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The calendar", mediaTypes = CALENDAR)
     @APIResponse(responseCode = "304", description = "The calendar with that ETag is still current")
     @Problems("not-found: no such space")
     public Response calendar(
@@ -102,10 +97,7 @@ public class CalendarResource {
             operationId = "secretCalendar",
             summary = "The same calendar at the secret address of a member",
             description = "It works until the member renews the address or leaves the space.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The calendar",
-            content = @Content(mediaType = CALENDAR, schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The calendar", mediaTypes = CALENDAR)
     @APIResponse(responseCode = "304", description = "The calendar with that ETag is still current")
     @Problems("not-found: the address does not work any more")
     public Response secretCalendar(
@@ -130,13 +122,7 @@ public class CalendarResource {
             summary = "Makes a secret address of the calendar for me",
             description =
                     "For members. The address replaces my earlier one for this space, and is shown only now.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The new address",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = CalendarAddressView.class)))
+    @APIResponseSchema(value = CalendarAddressView.class, responseDescription = "The new address")
     @Problems("forbidden: not a member of the space")
     @Problems("not-found: no such space")
     public Response renewAddress(@QueryParam("spaceId") @Nullable UUID spaceId) {

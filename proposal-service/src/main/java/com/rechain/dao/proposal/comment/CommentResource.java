@@ -39,10 +39,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -92,13 +92,7 @@ public class CommentResource {
     @Operation(
             operationId = "listComments",
             summary = "Lists the comments, oldest first. Those that were taken down have no text")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = CommentPage.class)))
+    @APIResponseSchema(value = CommentPage.class, responseDescription = "One page")
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
     public CompletionStage<Response> list(
             @PathParam("id") UUID id,
@@ -152,13 +146,10 @@ public class CommentResource {
     @Authenticated
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(operationId = "addComment", summary = "Comments on a published proposal")
-    @APIResponse(
+    @APIResponseSchema(
+            value = CommentView.class,
             responseCode = "201",
-            description = "The comment",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = CommentView.class)))
+            responseDescription = "The comment")
     @Problems("forbidden: not a member of the space")
     @Problems("muted, with mutedUntil")
     @Problems("state-conflict: the proposal is a draft")

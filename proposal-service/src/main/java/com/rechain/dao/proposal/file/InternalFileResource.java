@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** The route by which media-service checks which files are still referred to. */
 @Path("/internal/file-references")
@@ -25,7 +24,6 @@ public class InternalFileResource {
     }
 
     @POST
-    @Operation(hidden = true)
     public FileUseView used(@NotNull @Valid FileUseRequest request) {
         return files.filterInUse(request);
     }

@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Shows voting-service a published proposal as members see it, for the minutes that auditors read.
@@ -28,7 +27,6 @@ public class InternalPageResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response proposal(@PathParam("id") UUID id) {
         return proposals
                 .published(id)

@@ -42,6 +42,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -98,13 +99,7 @@ public class ProposalReadResource {
             description =
                     "Without spaceId, it lists the proposals of public spaces. Authors list their drafts with authorId=me"
                             + " or state=DRAFT. Later pages keep the order of the first one, even if the end of a vote moves.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = SummaryPage.class)))
+    @APIResponseSchema(value = SummaryPage.class, responseDescription = "One page")
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
     @Problems("malformed-request: a query parameter is invalid")
     @Problems("unauthenticated: sign in to list your own drafts")
@@ -219,13 +214,7 @@ public class ProposalReadResource {
             operationId = "listVersions",
             summary = "Lists the wordings of a proposal, newest first",
             description = "The author sees all of them. Others see those that were public.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = VersionPage.class)))
+    @APIResponseSchema(value = VersionPage.class, responseDescription = "One page")
     @APIResponse(responseCode = "304", description = "The page with that ETag is still current")
     @Problems("not-found")
     public Response versions(

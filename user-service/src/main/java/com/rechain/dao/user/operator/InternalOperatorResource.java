@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Lets other services check whether a user is a platform operator. Reads the primary. */
 @Path("/internal/v1/operators/{userId}")
@@ -29,7 +28,6 @@ public class InternalOperatorResource {
     public record OperatorSummary(UUID userId) {}
 
     @GET
-    @Operation(hidden = true)
     public Response operator(@PathParam("userId") UUID userId) {
         return operators.isOperator(userId)
                 ? Response.ok(new OperatorSummary(userId)).build()

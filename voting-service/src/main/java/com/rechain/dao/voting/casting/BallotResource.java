@@ -29,6 +29,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "votes")
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
+@RunOnVirtualThread
 @Problems("not-found: no such proposal, or you may not see it")
 public class BallotResource {
 
@@ -52,7 +53,6 @@ public class BallotResource {
     }
 
     @GET
-    @RunOnVirtualThread
     @Operation(
             operationId = "myBallot",
             summary = "My current ballot on a proposal, with its receipt")
@@ -69,7 +69,6 @@ public class BallotResource {
     }
 
     @DELETE
-    @RunOnVirtualThread
     @Operation(
             operationId = "withdrawBallot",
             summary = "Refuses to withdraw my ballot",
@@ -82,7 +81,6 @@ public class BallotResource {
     }
 
     @POST
-    @RunOnVirtualThread
     @Path("/preview")
     @Consumes(MediaType.APPLICATION_JSON)
     @Operation(

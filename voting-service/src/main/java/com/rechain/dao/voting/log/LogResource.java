@@ -2,6 +2,7 @@ package com.rechain.dao.voting.log;
 
 import com.rechain.dao.platform.cache.response.ConditionalResponses;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.tally.log.LogEntry;
@@ -23,11 +24,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
@@ -65,13 +63,7 @@ public class LogResource {
             summary = "The newest checkpoint of the public log",
             description =
                     "A signed note, as C2SP tlog-checkpoint describes it. docs/formats/log.md explains the log.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The checkpoint",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_PLAIN,
-                            schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The checkpoint", mediaTypes = MediaType.TEXT_PLAIN)
     @Problems("not-found: the log is just beginning")
     public Response checkpoint() {
         return text(
@@ -84,13 +76,7 @@ public class LogResource {
     @Operation(
             operationId = "witnessedCheckpoint",
             summary = "The newest checkpoint that witnesses have cosigned")
-    @APIResponse(
-            responseCode = "200",
-            description = "The checkpoint",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_PLAIN,
-                            schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The checkpoint", mediaTypes = MediaType.TEXT_PLAIN)
     @Problems("not-found: no witness has cosigned")
     public Response witnessed() {
         return text(
@@ -124,13 +110,7 @@ public class LogResource {
     @Operation(
             operationId = "logTile",
             summary = "A tile of hashes or entries, as C2SP tlog-tiles describes it")
-    @APIResponse(
-            responseCode = "200",
-            description = "The tile",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_OCTET_STREAM,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The tile", mediaTypes = MediaType.APPLICATION_OCTET_STREAM)
     @Problems("not-found: the log has no such tile")
     public Response tile(
             @PathParam("level") @Parameter(description = "0 to 7, or `entries`") String level,
@@ -161,13 +141,7 @@ public class LogResource {
             summary = "The proof that a ballot or another record is in the log",
             description =
                     "A checkpoint with the audit path, as C2SP tlog-proof describes it. It exists about a second after the receipt.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The proof",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_PLAIN,
-                            schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The proof", mediaTypes = MediaType.TEXT_PLAIN)
     @Problems("not-found: it is not in the log, or not yet")
     public Response proof(
             @PathParam("id") @Parameter(description = "The proposalId of the receipt")

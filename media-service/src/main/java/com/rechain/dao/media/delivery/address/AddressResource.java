@@ -14,9 +14,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP route that returns the download URLs ("addresses") of uploaded files. */
@@ -41,13 +39,9 @@ public class AddressResource {
             description =
                     "For all files of a page at once, at most 200. Files that the caller may not read are left out. Addresses"
                             + " of files in private spaces work without an access token for one to two hours.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The addresses, in the order of the request",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = AddressesView.class)))
+    @APIResponseSchema(
+            value = AddressesView.class,
+            responseDescription = "The addresses, in the order of the request")
     @Problems("membership-unknown")
     public Response addresses(@NotNull @Valid AddressesRequest request) {
         return Response.ok(addresses.findUrls(request.keys(), caller.require().userId()))

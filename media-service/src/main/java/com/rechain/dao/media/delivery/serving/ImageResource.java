@@ -2,6 +2,7 @@ package com.rechain.dao.media.delivery.serving;
 
 import com.rechain.dao.media.storage.file.ReadableFile;
 import com.rechain.dao.media.storage.file.ReadableFiles;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import io.smallrye.common.annotation.RunOnVirtualThread;
 import io.vertx.core.http.HttpServerRequest;
@@ -11,9 +12,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -45,17 +43,9 @@ public class ImageResource {
                     "Of a person, or of a space that is not private. The name is the key of the picture, then the width (-400,"
                             + " -800 or -1600) and the format (.webp or .jpeg), both optional. Without a width, it is the"
                             + " largest; without a format, Accept decides. Pictures are not made wider than they are.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The picture",
-            content = {
-                @Content(
-                        mediaType = "image/webp",
-                        schema = @Schema(type = SchemaType.STRING, format = "binary")),
-                @Content(
-                        mediaType = "image/jpeg",
-                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
-            })
+            mediaTypes = {"image/webp", "image/jpeg"})
     @APIResponse(responseCode = "304", description = "It is the one that If-None-Match names")
     @Problems("not-found")
     public Response image(

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One page of a person's notifications. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
+@Schema(name = "NotificationPage")
 public record NotificationPage(
         List<NotificationView> items,
         @Schema(nullable = true) @Nullable String nextCursor,

@@ -20,10 +20,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -48,13 +48,7 @@ public class NotificationResource {
     @Operation(
             operationId = "listNotifications",
             summary = "Lists my notifications, the newest first, with the number of unread ones")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = NotificationPage.class)))
+    @APIResponseSchema(value = NotificationPage.class, responseDescription = "One page")
     public Response list(
             @QueryParam("unread") @Parameter(description = "With true, only those that are unread.")
                     @Nullable Boolean unread,

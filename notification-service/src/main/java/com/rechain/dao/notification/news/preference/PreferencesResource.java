@@ -20,9 +20,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +43,9 @@ public class PreferencesResource {
             operationId = "notificationPreferences",
             summary = "Shows how I am told of what",
             description = "The ETag names the version.")
-    @APIResponse(
-            responseCode = "200",
-            description = "My preferences, complete with the defaults",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = PreferencesView.class)))
+    @APIResponseSchema(
+            value = PreferencesView.class,
+            responseDescription = "My preferences, complete with the defaults")
     public Response preferences() {
         return ok(preferences.view(caller.require().userId()));
     }
@@ -62,13 +56,7 @@ public class PreferencesResource {
             operationId = "setNotificationPreferences",
             summary = "Sets how I am told of what",
             description = "Replaces all preferences. They apply to what happens from now on.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The new preferences",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = PreferencesView.class)))
+    @APIResponseSchema(value = PreferencesView.class, responseDescription = "The new preferences")
     @Problems("precondition-failed: they have changed since they were read")
     @Problems("precondition-required: send If-Match")
     public Response set(

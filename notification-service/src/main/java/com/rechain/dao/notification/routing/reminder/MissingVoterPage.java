@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One page of the people who have not voted. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
+@Schema(name = "MissingVoterPage")
 public record MissingVoterPage(
         List<MissingVoter> items, @Schema(nullable = true) @Nullable String nextCursor) {
 

@@ -19,7 +19,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,10 +26,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +61,7 @@ public class TurnoutResource {
             summary = "How many have voted, and when the others can be reminded",
             description =
                     "For admins and owners. It has no choices, so it also answers while the rules hide the tally.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The turnout",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = TurnoutView.class)))
+    @APIResponseSchema(value = TurnoutView.class, responseDescription = "The turnout")
     @Problems("state-conflict: voting has not begun")
     public Response turnout(@PathParam("id") UUID proposalId) {
         return asAdmin(proposalId, proposal -> okOrNotBegun(reads.turnout(proposal)));
@@ -81,13 +74,7 @@ public class TurnoutResource {
             summary = "Lists who can vote and has not",
             description =
                     "For admins and owners. Invitees who count are listed. People whose whole weight delegates have cast are not. In a token space, only followers are listed.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = MissingVoterPage.class)))
+    @APIResponseSchema(value = MissingVoterPage.class, responseDescription = "One page")
     @Problems("state-conflict: voting has not begun")
     public Response missing(
             @PathParam("id") UUID proposalId,

@@ -6,10 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
-import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 
@@ -20,17 +17,15 @@ final class DeclaredProblems {
 
     private final IndexView classes;
     private final Map<String, ProblemType> catalogue;
-    private final Map<String, MethodInfo> methods = new HashMap<>();
+    private final Map<String, MethodInfo> methods;
 
-    DeclaredProblems(IndexView classes, Map<String, ProblemType> catalogue) {
+    DeclaredProblems(
+            IndexView classes,
+            Map<String, MethodInfo> methods,
+            Map<String, ProblemType> catalogue) {
         this.classes = classes;
         this.catalogue = catalogue;
-        for (AnnotationInstance operation : classes.getAnnotations(Operation.class)) {
-            AnnotationValue id = operation.value("operationId");
-            if (id != null) {
-                methods.put(id.asString(), operation.target().asMethod());
-            }
-        }
+        this.methods = methods;
     }
 
     /** The errors of an operation by their status, in a map that the caller may change. */

@@ -21,6 +21,7 @@ import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
 import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 import org.jboss.jandex.IndexView;
+import org.jboss.jandex.MethodInfo;
 
 /**
  * Describes errors in the OpenAPI document: the {@link Problems} of each operation, and the errors
@@ -41,10 +42,14 @@ final class ErrorResponses {
     private final DeclaredProblems declared;
     private final SharedComponents shared;
 
-    ErrorResponses(IndexView classes, List<ProblemType> own, SharedComponents shared) {
+    ErrorResponses(
+            IndexView classes,
+            Map<String, MethodInfo> methods,
+            List<ProblemType> own,
+            SharedComponents shared) {
         Arrays.stream(PlatformProblem.values()).forEach(type -> types.put(type.code(), type));
         own.forEach(type -> types.put(type.code(), type));
-        this.declared = new DeclaredProblems(classes, types);
+        this.declared = new DeclaredProblems(classes, methods, types);
         this.shared = shared;
     }
 

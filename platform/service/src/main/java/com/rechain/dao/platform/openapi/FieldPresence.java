@@ -68,11 +68,12 @@ final class FieldPresence {
             return Optional.empty();
         }
         Set<String> fields = schema.getProperties().keySet();
-        return first(record -> nameOf(record).equals(name) && names(record).containsAll(fields))
+        return first(record -> schemaName(record).equals(name) && names(record).containsAll(fields))
                 .or(() -> first(record -> names(record).equals(fields)))
                 .or(() ->
                         first(record ->
-                                nameOf(record).equals(name) && fields.containsAll(names(record))));
+                                schemaName(record).equals(name)
+                                        && fields.containsAll(names(record))));
     }
 
     private Optional<ClassInfo> first(Predicate<ClassInfo> fitting) {
@@ -85,7 +86,7 @@ final class FieldPresence {
                 .collect(Collectors.toSet());
     }
 
-    private static String nameOf(ClassInfo record) {
+    static String schemaName(ClassInfo record) {
         AnnotationInstance named = record.declaredAnnotation(NAMED);
         AnnotationValue name = named == null ? null : named.value("name");
         return name == null ? record.simpleName() : name.asString();

@@ -7,9 +7,12 @@ import com.rechain.dao.platform.problem.Problem;
 import java.io.IOException;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.PathItem;
 import org.eclipse.microprofile.openapi.models.parameters.Parameter;
+import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 import org.jboss.jandex.Index;
 import org.junit.jupiter.api.Test;
@@ -27,6 +30,53 @@ class ServiceDescriptionTest {
         @Operation(operationId = "misspelt")
         @Problems("not-fond: no such thing")
         void misspelt();
+
+        @Operation(operationId = "create")
+        @APIResponseSchema(value = ThingView.class, responseCode = "201")
+        void create();
+
+        @Operation(operationId = "export")
+        @FileResponse(
+                description = "The table",
+                mediaTypes = {"text/csv", FileResponse.XLSX})
+        void export();
+    }
+
+    @Schema(name = "Thing")
+    record ThingView() {}
+
+    @Test
+    void aSuccessWithoutABodyGetsTheSchemaOfItsView() throws IOException {
+        APIResponse created = OASFactory.createAPIResponse();
+        route("create", "").getGET().getResponses().addAPIResponse("201", created);
+        api.components(OASFactory.createComponents().addSchema("Thing", OASFactory.createSchema()));
+
+        complete();
+
+        assertThat(created.getContent().getMediaType("application/json").getSchema().getRef())
+                .isEqualTo("#/components/schemas/Thing");
+    }
+
+    @Test
+    void aViewThatTheDocumentLacksIsRefused() {
+        route("create", "")
+                .getGET()
+                .getResponses()
+                .addAPIResponse("201", OASFactory.createAPIResponse());
+
+        assertThatThrownBy(this::complete).hasMessageContaining("ThingView needs a @Schema");
+    }
+
+    @Test
+    void aFileIsBinaryUnlessItIsText() throws IOException {
+        APIResponses responses = route("export", "").getGET().getResponses();
+
+        complete();
+
+        var content = responses.getAPIResponse("200").getContent();
+        assertThat(content.getMediaType("text/csv").getSchema().getFormat()).isNull();
+        assertThat(content.getMediaType(FileResponse.XLSX).getSchema().getFormat())
+                .isEqualTo("binary");
     }
 
     @Test
@@ -91,6 +141,7 @@ class ServiceDescriptionTest {
     }
 
     private void complete() throws IOException {
-        new ServiceDescription(Index.of(Things.class, Problems.class)).complete(api);
+        new ServiceDescription(Index.of(Things.class, ThingView.class, Problems.class))
+                .complete(api);
     }
 }

@@ -29,9 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +69,9 @@ public class CommentEditResource {
             summary = "Replaces the text of my comment",
             description =
                     "Earlier texts stay readable. If-Match is the revision of the comment in quotes, such as \"1\", or *.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The comment with its new text",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = CommentView.class)))
+    @APIResponseSchema(
+            value = CommentView.class,
+            responseDescription = "The comment with its new text")
     @Problems("forbidden: not its author, or not a member")
     @Problems("muted, with mutedUntil")
     @Problems("state-conflict: it is hidden or taken down")
@@ -121,13 +116,7 @@ public class CommentEditResource {
             summary = "All texts that a comment has had, the first one first",
             description =
                     "For everyone who sees the comment. If it is hidden, for its author and moderators; if it was taken down, for moderators.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The texts",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = HistoryView.class)))
+    @APIResponseSchema(value = HistoryView.class, responseDescription = "The texts")
     @Problems("forbidden: only moderators can read it")
     public Response revisions(@PathParam("id") UUID id, @PathParam("commentId") UUID commentId) {
         Optional<UUID> reader = caller.userId();

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 @RunOnVirtualThread
 @Consumes(MediaType.APPLICATION_JSON)
 @Problems({"not-found", "membership-unknown"})
+@Problems("forbidden: not a moderator of the space")
 public class CommentModerationResource {
     private final CommentReports reports;
     private final ModerationService moderation;
@@ -87,7 +88,6 @@ public class CommentModerationResource {
             description =
                     "For moderators. The comment stays in the list without its text, which its author and moderators can still read.")
     @APIResponse(responseCode = "204", description = "The comment is hidden")
-    @Problems("forbidden: not a moderator of the space")
     public Response hide(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -102,7 +102,6 @@ public class CommentModerationResource {
             summary = "Shows a hidden comment again",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The comment is shown")
-    @Problems("forbidden: not a moderator of the space")
     public Response show(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,
@@ -117,7 +116,6 @@ public class CommentModerationResource {
             summary = "Settles the reports of a comment and leaves it as it is",
             description = "For moderators.")
     @APIResponse(responseCode = "204", description = "The comment has no open reports")
-    @Problems("forbidden: not a moderator of the space")
     public Response dismissReports(
             @PathParam("id") UUID id,
             @PathParam("commentId") UUID commentId,

@@ -30,9 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +67,7 @@ public class DiscussionResource {
     @Operation(
             operationId = "discussion",
             summary = "Whether members can comment on the proposal, and if not, why")
-    @APIResponse(
-            responseCode = "200",
-            description = "The discussion",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = DiscussionView.class)))
+    @APIResponseSchema(value = DiscussionView.class, responseDescription = "The discussion")
     public Response discussion(@PathParam("id") UUID id) {
         return access.whenVisible(
                 id,

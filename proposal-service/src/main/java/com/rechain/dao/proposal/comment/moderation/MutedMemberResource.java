@@ -29,9 +29,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +70,7 @@ public class MutedMemberResource {
             operationId = "mutedMembers",
             summary = "Lists the members of a space who may not comment now",
             description = "For moderators.")
-    @APIResponse(
-            responseCode = "200",
-            description = "One page",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = MutedMemberPage.class)))
+    @APIResponseSchema(value = MutedMemberPage.class, responseDescription = "One page")
     @Problems("forbidden: not a moderator of the space")
     @Problems("not-found: no such space")
     public Response list(
@@ -98,13 +92,7 @@ public class MutedMemberResource {
             summary = "Mutes a member for a time, with a public reason",
             description =
                     "For moderators, and only for members with a lower role. A muted member can still read, report and vote.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The muted member",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = MutedMemberView.class)))
+    @APIResponseSchema(value = MutedMemberView.class, responseDescription = "The muted member")
     @Problems("forbidden: not a moderator of the space, or the member has no lower role")
     @Problems("not-found: no such space or member")
     public Response mute(

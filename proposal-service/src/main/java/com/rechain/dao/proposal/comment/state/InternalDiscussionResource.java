@@ -13,7 +13,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Read-only routes that give notification-service the state of comments and mutes. */
 @Path("/internal/v1/discussions")
@@ -33,7 +32,6 @@ public class InternalDiscussionResource {
     /** Returns the state of each comment. Unknown ids are left out. */
     @POST
     @Path("/comments")
-    @Operation(hidden = true)
     public List<CommentState> comments(@NotNull @Valid IdsRequest request) {
         return states.comments(request.ids());
     }
@@ -41,7 +39,6 @@ public class InternalDiscussionResource {
     /** Returns the active mutes of these accounts. */
     @POST
     @Path("/mutes")
-    @Operation(hidden = true)
     public List<Mute> mutes(@NotNull @Valid IdsRequest request) {
         return states.mutes(request.ids());
     }

@@ -25,7 +25,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@link MeetingsApi} to the other services. */
@@ -57,7 +56,6 @@ public class InternalMeetingResource {
             UUID proposalId, ProposalOutcome outcome, @Nullable CertifiedResult result) {}
 
     @GET
-    @Operation(hidden = true)
     public Meeting meeting(@PathParam("id") UUID id) {
         return meetings.require(id);
     }
@@ -65,21 +63,18 @@ public class InternalMeetingResource {
     @GET
     @Path("/calendar")
     @Produces(MeetingCalendar.TYPE)
-    @Operation(hidden = true)
     public Response calendar(@PathParam("id") UUID id) {
         return calendar.of(meetings.require(id));
     }
 
     @POST
     @Path("/votes")
-    @Operation(hidden = true)
     public MeetingVoteService.OpenedVote open(@PathParam("id") UUID id, Opening opening) {
         return votes.open(id, opening);
     }
 
     @POST
     @Path("/results")
-    @Operation(hidden = true)
     public Meeting decided(@PathParam("id") UUID id, DecidedVote vote) {
         return votes.recordResult(
                 id,
@@ -90,28 +85,24 @@ public class InternalMeetingResource {
 
     @POST
     @Path("/cancellations")
-    @Operation(hidden = true)
     public Meeting canceled(@PathParam("id") UUID id, MeetingsApi.Canceled vote) {
         return votes.recordCancellation(id, vote);
     }
 
     @POST
     @Path("/resume")
-    @Operation(hidden = true)
     public Meeting resume(@PathParam("id") UUID id, MeetingsApi.Act act) {
         return act(id, act.by(), OfficerActions::resume);
     }
 
     @POST
     @Path("/addenda")
-    @Operation(hidden = true)
     public Meeting add(@PathParam("id") UUID id, MeetingsApi.Addendum addendum) {
         return act(id, addendum.by(), conduct -> conduct.addAddendum(addendum.text()));
     }
 
     @POST
     @Path("/extend")
-    @Operation(hidden = true)
     public Meeting extend(@PathParam("id") UUID id, MeetingsApi.Extension extension) {
         Instant end = extension.endsAt().truncatedTo(ChronoUnit.MICROS);
         return act(id, extension.by(), conduct -> conduct.extend(end, config.maxVotingPeriod()));
@@ -119,14 +110,12 @@ public class InternalMeetingResource {
 
     @POST
     @Path("/end")
-    @Operation(hidden = true)
     public Meeting end(@PathParam("id") UUID id, MeetingsApi.Act act) {
         return act(id, act.by(), OfficerActions::end);
     }
 
     @POST
     @Path("/finish")
-    @Operation(hidden = true)
     public Meeting finish(@PathParam("id") UUID id, MeetingsApi.Act act) {
         return act(id, act.by(), OfficerActions::finish);
     }

@@ -12,7 +12,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Lists for user-service the meetings that block a change of a space's weight decimals. */
 @Path("/internal/v1/meetings/waiting-with-amounts")
@@ -29,7 +28,6 @@ public class InternalAmountResource {
 
     /** The titles of unfinished meetings whose locked rules name an amount of weight. */
     @GET
-    @Operation(hidden = true)
     public List<String> titles(@QueryParam("spaceId") @NotNull UUID spaceId) {
         return meetings.unfinished(spaceId)
                 .filter(meeting ->

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "meetings")
 @Produces(MediaType.APPLICATION_JSON)
 @Authenticated
+@Consumes(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Problems({"forbidden", "not-found", "membership-unknown"})
 public class RevisionResource {
@@ -44,7 +45,6 @@ public class RevisionResource {
 
     @POST
     @Path("/{id}/corrections")
-    @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "correctNotice",
             summary = "Corrects the notice of a meeting, or postpones it",
@@ -71,7 +71,6 @@ public class RevisionResource {
 
     @POST
     @Path("/{id}/copies")
-    @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "copyMeeting",
             summary = "Copies a meeting, also as a second meeting or a rehearsal",

@@ -13,7 +13,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Lists a space's unfinished votes and meetings for user-service, because they depend on the ids of
@@ -36,7 +35,6 @@ public class InternalUnderWayResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public UnderWayApi.UnderWay underWay(@QueryParam("spaceId") @NotNull UUID spaceId) {
         return new UnderWayApi.UnderWay(
                 primary.call(Sql.of(MEETING).with(spaceId)::ids),

@@ -11,6 +11,7 @@ import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.paging.Cursor;
 import com.rechain.dao.platform.http.paging.Page;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.problem.ProblemException;
@@ -37,7 +38,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
@@ -154,13 +154,7 @@ public class MeetingReadResource {
             operationId = "getMeetingCalendar",
             summary = "The calendar entry of a meeting",
             description = "An iCalendar object with the same UID as in the calendar of the space.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The entry",
-            content =
-                    @Content(
-                            mediaType = MeetingCalendar.TYPE,
-                            schema = @Schema(type = SchemaType.STRING)))
+    @FileResponse(description = "The entry", mediaTypes = MeetingCalendar.TYPE)
     public Response calendar(@PathParam("id") UUID id) {
         Meeting meeting = meetings.require(id, 0).meeting();
         calls.requireVisible(meeting);

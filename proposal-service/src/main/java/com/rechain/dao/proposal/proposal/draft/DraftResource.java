@@ -41,6 +41,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -83,13 +84,10 @@ public class DraftResource {
     @Operation(
             operationId = "createDraft",
             summary = "Creates a draft that only its author can see")
-    @APIResponse(
+    @APIResponseSchema(
+            value = ProposalView.class,
             responseCode = "201",
-            description = "The draft",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+            responseDescription = "The draft")
     @Problems("malformed-request: errors lists every broken rule")
     @Problems("forbidden: not a member, or not in a role that may propose")
     @Problems("not-found: no such space")
@@ -130,13 +128,7 @@ public class DraftResource {
             description =
                     "Fields in the patch replace the old ones, null removes one, and the rest stays. Every wording is kept as a version.")
     @RequestBody(content = @Content(schema = @Schema(implementation = ContentSchema.class)))
-    @APIResponse(
-            responseCode = "200",
-            description = "The draft as it is now",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The draft as it is now")
     @Problems("malformed-request: errors lists every broken rule")
     @Problems("forbidden: not its author")
     @Problems("not-found")

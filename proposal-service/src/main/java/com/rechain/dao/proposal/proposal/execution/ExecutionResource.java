@@ -26,9 +26,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -59,13 +57,9 @@ public class ExecutionResource {
     @Operation(
             operationId = "execution",
             summary = "Shows the actions of a proposal with every attempt")
-    @APIResponse(
-            responseCode = "200",
-            description = "The actions and their attempts",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ExecutionView.class)))
+    @APIResponseSchema(
+            value = ExecutionView.class,
+            responseDescription = "The actions and their attempts")
     public Response execution(@PathParam("id") UUID id) {
         return access.whenVisible(
                 id, caller.userId().orElse(null), row -> Response.ok(executions.view(row)).build());
@@ -78,13 +72,10 @@ public class ExecutionResource {
             operationId = "retryExecution",
             summary = "Retries all actions that are not done",
             description = "For admins and owners, from the eta until the proposal expires.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = ExecutionView.class,
             responseCode = "202",
-            description = "The actions will be retried",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ExecutionView.class)))
+            responseDescription = "The actions will be retried")
     @Problems("forbidden")
     @Problems(
             "state-conflict, with eta if it is too early, or with predecessorId if the actions wait for that proposal")
@@ -103,13 +94,10 @@ public class ExecutionResource {
             operationId = "noteActionDone",
             summary = "Marks a manual action as done",
             description = "For admins and owners, when the actions before it are done.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = ExecutionView.class,
             responseCode = "202",
-            description = "The action is marked as done, and the next ones are carried out",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ExecutionView.class)))
+            responseDescription = "The action is marked as done, and the next ones are carried out")
     @Problems({"forbidden", "state-conflict", "execution-under-way", "action-not-open"})
     public Response done(
             @PathParam("id") UUID id,

@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves a published proposal to voting-service, which may need it before its event arrives. */
 @Path("/internal/v1/proposals/{id}/publication")
@@ -27,7 +26,6 @@ public class InternalPublicationResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response publication(@PathParam("id") UUID id) {
         return okOrNotFound(
                 publications.find(id), "There is no published, undecided proposal with this id.");
@@ -36,7 +34,6 @@ public class InternalPublicationResource {
     /** Returns the published wording, for the archive of a vote. */
     @GET
     @Path("/wording")
-    @Operation(hidden = true)
     public Response wording(@PathParam("id") UUID id) {
         return okOrNotFound(
                 publications.wording(id), "There is no published proposal with this id.");

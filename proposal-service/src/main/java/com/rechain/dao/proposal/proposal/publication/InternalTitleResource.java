@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the titles and authors of published proposals to voting-service, for its lists. */
 @Path("/internal/v1/proposals/titles")
@@ -36,7 +35,6 @@ public class InternalTitleResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Titles titles(@QueryParam("id") @Size(min = 1, max = 100) List<String> ids) {
         List<Heading> found = publications.headings(ids.stream().map(UUID::fromString).toList());
         return new Titles(

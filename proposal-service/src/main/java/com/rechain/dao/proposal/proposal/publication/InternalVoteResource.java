@@ -14,7 +14,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Serves summaries of published proposals to the other services. */
@@ -40,7 +39,6 @@ public class InternalVoteResource {
 
     /** Returns the summaries of these proposals. Unpublished ones are left out. */
     @GET
-    @Operation(hidden = true)
     public Votes votes(@QueryParam("id") @Size(min = 1, max = 100) List<String> ids) {
         return new Votes(votes.find(ids.stream().map(UUID::fromString).toList()));
     }
@@ -51,7 +49,6 @@ public class InternalVoteResource {
     /** The proposals that block a change of the space's weight decimals. */
     @GET
     @Path("/waiting-with-amounts")
-    @Operation(hidden = true)
     public Numbers waitingWithAmounts(@QueryParam("spaceId") @NotNull UUID spaceId) {
         return new Numbers(votes.waitingWithAmounts(spaceId));
     }
@@ -59,7 +56,6 @@ public class InternalVoteResource {
     /** Votes that are running, by id. A page with fewer than {@code limit} is the last one. */
     @GET
     @Path("/running")
-    @Operation(hidden = true)
     public Votes running(
             @QueryParam("after") @Nullable UUID after,
             @QueryParam("limit") @DefaultValue("" + MAX_PAGE_SIZE) @Min(1) @Max(MAX_PAGE_SIZE)

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Serves voting-service the token holders and their balances at the block of a vote. */
@@ -67,7 +66,6 @@ public class InternalReadingResource {
 
     @POST
     @Path("/entries")
-    @Operation(hidden = true)
     public Response entries(@NotNull @Valid EntriesRequest request) {
         Instant until =
                 Objects.requireNonNullElse(request.until(), request.at().plus(LONGEST_VOTE));
@@ -94,7 +92,6 @@ public class InternalReadingResource {
 
     @POST
     @Path("/balance")
-    @Operation(hidden = true)
     public Response balance(@NotNull @Valid BalanceRequest request) {
         return votes.balance(
                         rule(request.token()),

@@ -39,6 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
 public class NotificationAddressResource {
     private final WalletNotificationEmails addresses;
     private final RecentSignIn recentSignIn;
@@ -78,7 +79,6 @@ public class NotificationAddressResource {
                     "Needs a sign-in in the last ten minutes. The address gets a link, and notifications once you have"
                             + " used it. No one can sign in or vote by it. Other accounts may have the same address.")
     @APIResponse(responseCode = "202", description = "The link will be sent")
-    @Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
     @Problems("too-many-requests: the address has got too many mails lately")
     public Response set(
             @NotNull @Valid NotificationAddressRequest request, @Context HttpServerRequest http) {
@@ -98,7 +98,6 @@ public class NotificationAddressResource {
             summary = "Remove the e-mail address of my wallet's account",
             description = "Needs a sign-in in the last ten minutes. Can be repeated.")
     @APIResponse(responseCode = "204", description = "Removed")
-    @Problems({"recent-sign-in-required", "state-conflict: the account has no wallet"})
     public Response remove() {
         addresses.remove(requireRecentWalletSignIn());
         return Response.noContent().build();

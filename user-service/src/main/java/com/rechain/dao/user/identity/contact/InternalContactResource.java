@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves contact details to notification-service. The gateway does not route it. */
 @Path("/internal/v1/contacts")
@@ -32,7 +31,6 @@ public class InternalContactResource {
     public record ContactsView(List<ContactView> contacts) {}
 
     @POST
-    @Operation(hidden = true)
     public ContactsView contacts(@NotNull @Valid ContactsRequest request) {
         return new ContactsView(contacts.findActive(request.ids()));
     }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the URL path and state of mail links to notification-service. */
 @Path("/internal/v1/links")
@@ -39,7 +38,6 @@ public class InternalLinkResource {
     public record LinksView(Map<UUID, MailableLink> links) {}
 
     @POST
-    @Operation(hidden = true)
     public Response links(@NotNull @Valid LinksRequest request) {
         return NoStoreResponses.ok(new LinksView(links.find(request.ids())));
     }
@@ -47,7 +45,6 @@ public class InternalLinkResource {
     /** A POST, so that no cache and no access log keeps the token. It changes nothing. */
     @POST
     @Path("/{id}")
-    @Operation(hidden = true)
     public Response link(@PathParam("id") UUID id) {
         return Optional.ofNullable(links.find(List.of(id)).get(id))
                 .map(NoStoreResponses::ok)

@@ -3,6 +3,7 @@ package com.rechain.dao.user.identity.personaldata;
 import com.rechain.dao.platform.http.CacheControlValues;
 import com.rechain.dao.platform.http.auth.CurrentCaller;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.user.identity.account.AccountService;
@@ -22,11 +23,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -69,13 +66,7 @@ public class ArchiveResource {
                             + " notifications, and a text that explains them. If something cannot be"
                             + " read completely, the connection breaks and the file cannot be opened."
                             + " Programs with a token of their own cannot download it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The file",
-            content =
-                    @Content(
-                            mediaType = ZIP,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The file", mediaTypes = ZIP)
     @Problems("forbidden: the token of a program")
     @Problems("not-found: the account was closed")
     @Problems("too-many-requests: wait before the next one")

@@ -15,7 +15,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Lets operators help people who have lost all second factors. The gateway does not route it. */
 @Path("/internal/v1/users/{id}/second-factors")
@@ -30,7 +29,6 @@ public class InternalFactorResource {
     }
 
     @DELETE
-    @Operation(hidden = true)
     public Response removeAll(@PathParam("id") UUID id) {
         return switch (factors.removeAll(id)) {
             case Removed() -> Response.noContent().build();

@@ -15,7 +15,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Verifies the signatures of contract wallets for voting-service, which calls no node. */
 @Path("/internal/v1/wallet-signatures")
@@ -37,7 +36,6 @@ public class InternalSignatureResource {
             @NotNull String signature) {}
 
     @POST
-    @Operation(hidden = true)
     public Response check(@NotNull @Valid SignatureRequest request) {
         return switch (contracts.check(
                 request.chainId(),

@@ -15,7 +15,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Lets internal callers suspend any account, even an operator's. The gateway does not route it. */
 @Path("/internal/v1/users")
@@ -31,7 +30,6 @@ public class InternalAccountResource {
 
     @POST
     @Path("/{id}/suspension")
-    @Operation(hidden = true)
     public Response suspend(@PathParam("id") UUID id, @NotNull @Valid ReasonRequest request) {
         return suspensions.suspend(null, id, request.reason()) instanceof Suspended
                 ? Response.noContent().build()

@@ -10,7 +10,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Reports to media-service which files people and spaces use as pictures. */
 @Path("/internal/file-references")
@@ -25,7 +24,6 @@ public class InternalPictureResource {
     }
 
     @POST
-    @Operation(hidden = true)
     public FileUseView used(@NotNull @Valid FileUseRequest request) {
         return pictures.filterUsed(request);
     }

@@ -28,6 +28,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 @Tag(name = "spaces")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no such token space")
 public class HolderResource {
     private final SpaceReads spaces;
     private final SpaceHolders holders;
@@ -46,7 +47,6 @@ public class HolderResource {
             summary = "The 20 largest holders in a token space",
             description = "Includes those without a vote. Empty until the holders are found.")
     @APIResponseSchema(HolderList.class)
-    @Problems("not-found: no such token space")
     public Response largest(@PathParam("idOrSlug") String idOrSlug) {
         return Response.ok(new HolderList(holders.largest(tokenSpace(idOrSlug)))).build();
     }
@@ -58,7 +58,6 @@ public class HolderResource {
             summary = "The weight and the delegate of an address in a token space",
             description = "From the newest reading, which is renewed daily and for each vote.")
     @APIResponseSchema(HolderView.class)
-    @Problems("not-found: no such token space")
     @Problems("state-conflict: the holders are not found yet")
     public Response holder(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("address") String address) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A voter's weight and delegations in the API, with the leaf hash in the electorate's Merkle tree.
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
+@Schema(name = "VoterView")
 public record VoterView(
         UUID proposalId,
         UUID userId,

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.VoteTitleLookup;
 import com.rechain.dao.voting.box.access.BoxAccess;
@@ -20,10 +21,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -64,16 +63,9 @@ public class BallotExportResource {
             description =
                     "One row for each voter, sorted by their ids. The SHA-256 of the file follows it in the trailer Repr-Digest. In CSV, an"
                             + " apostrophe is put before text that a spreadsheet would calculate. A vote that allows paper has the column onPaper.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The file",
-            content = {
-                @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)),
-                @Content(
-                        mediaType =
-                                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
-            })
+            mediaTypes = {"text/csv", FileResponse.XLSX})
     public Response export(
             @PathParam("id") UUID proposalId,
             @QueryParam("format")
@@ -105,13 +97,9 @@ public class BallotExportResource {
             summary = "The SHA-256 of the exported ballots",
             description =
                     "A line for `sha256sum --check`. Without names it stays the same once voting has closed.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The checksum and the name of the file",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_PLAIN,
-                            schema = @Schema(type = SchemaType.STRING)))
+            mediaTypes = MediaType.TEXT_PLAIN)
     public Response checksum(
             @PathParam("id") UUID proposalId,
             @QueryParam("format")

@@ -1,6 +1,7 @@
 package com.rechain.dao.voting.counting.archive;
 
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.problem.PlatformProblem;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
@@ -33,11 +34,7 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -81,13 +78,7 @@ public class ArchiveResource {
             description =
                     "The text, the rules, the electorate, the ballots that count, the result, and their proofs from the public log."
                             + " `./dao verify` checks it. docs/formats/archive.md describes it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The archive",
-            content =
-                    @Content(
-                            mediaType = ArchiveResponses.ZIP,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The archive", mediaTypes = ArchiveResponses.ZIP)
     @Problems("result-not-ready, with endsAt")
     @Problems("no-result: the vote was canceled, or is one of a rehearsal")
     @Problems("result-sealed: hidden until voting closes, and not certified yet")
@@ -125,13 +116,7 @@ public class ArchiveResource {
             summary = "The archive of a secret vote whose totals are still encrypted",
             description =
                     "Trustees check it before they decrypt. Its result.json has no count, and its outcome is TALLYING.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The archive",
-            content =
-                    @Content(
-                            mediaType = ArchiveResponses.ZIP,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The archive", mediaTypes = ArchiveResponses.ZIP)
     @Problems("state-conflict: the vote does not wait for trustees")
     @Problems(
             "unavailable: the totals are not in the log yet; repeat the request after Retry-After")

@@ -23,7 +23,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the certified result of a vote to notification-service, for its mails. */
 @Path("/internal/v1/proposals/{id}/result")
@@ -45,7 +44,6 @@ public class InternalResultResource {
             List<Ground> grounds) {}
 
     @GET
-    @Operation(hidden = true)
     public Response result(@PathParam("id") UUID proposalId) {
         return reads.read(connection -> find(connection, proposalId))
                 .map(result -> Response.ok(result).build())

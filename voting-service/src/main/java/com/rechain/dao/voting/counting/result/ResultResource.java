@@ -7,6 +7,7 @@ import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.platform.runtime.MemoryFirst;
 import com.rechain.dao.platform.storage.replica.PrimaryFirstReads;
@@ -23,7 +24,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
@@ -31,10 +31,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -84,13 +84,7 @@ public class ResultResource {
             description =
                     "Counted again from every ballot after the close. With explain=true it includes each step of the arithmetic: as a sentence,"
                             + " and as a code with its numbers, for clients in other languages.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The result",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ResultView.class)))
+    @APIResponseSchema(value = ResultView.class, responseDescription = "The result")
     @APIResponse(responseCode = "304", description = "Unchanged: If-None-Match has its ETag")
     public CompletionStage<Response> result(
             @PathParam("id") UUID proposalId,
@@ -119,16 +113,9 @@ public class ResultResource {
             summary = "The certified result as a table, for spreadsheets",
             description =
                     "One row for each option. A vote of a meeting also has its attendance. The SHA-256 of the file follows it in the trailer Repr-Digest.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The file",
-            content = {
-                @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)),
-                @Content(
-                        mediaType =
-                                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
-            })
+            mediaTypes = {"text/csv", FileResponse.XLSX})
     @Problems("malformed-request: format")
     public Response export(
             @PathParam("id") UUID proposalId,

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the sentence of each of the {@code steps}, if the caller asked for them
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@Schema(name = "ResultView")
 public record ResultView(
         UUID proposalId,
         @Schema(ref = "Outcome") String outcome,

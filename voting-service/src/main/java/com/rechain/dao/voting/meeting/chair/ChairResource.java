@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Problems("not-found: no such meeting, or you may not see it")
+@Problems("forbidden: you are neither the chair nor the secretary")
 public class ChairResource {
     private final MeetingFloorAccess access;
     private final ChairService chair;
@@ -75,7 +76,6 @@ public class ChairResource {
             operationId = "callItem",
             summary = "Puts an item or an amendment before the meeting")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: it is over, or postal")
     @Problems("vote-open, with proposalId")
     public Response call(@PathParam("id") UUID meetingId, @NotNull CallItemRequest request) {
@@ -161,7 +161,6 @@ public class ChairResource {
             description =
                     "Until the minutes are finished, officers can still enter what happened on paper.")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: it was called off")
     @Problems("vote-undecided: a postal vote has no outcome yet")
     @Problems("vote-open, with proposalId")
@@ -174,7 +173,6 @@ public class ChairResource {
     @Path("/end")
     @Operation(operationId = "resumeMeeting", summary = "Resumes a meeting that was ended")
     @APIResponseSchema(value = FloorView.class, responseDescription = "The floor")
-    @Problems("forbidden: you are neither the chair nor the secretary")
     @Problems("meeting-state: its minutes are finished, or it was called off")
     @Problems("meeting-full")
     public Response resume(@PathParam("id") UUID meetingId) {

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.record;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.box.access.UncachedResponses;
 import com.rechain.dao.voting.box.meeting.MeetingFloorState;
@@ -24,10 +25,8 @@ import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -112,13 +111,7 @@ public class AuditedMeetingResource {
     @Operation(
             operationId = "exportAuditedMeetingArchive",
             summary = "The archive of a meeting, for an auditor")
-    @APIResponse(
-            responseCode = "200",
-            description = "The archive",
-            content =
-                    @Content(
-                            mediaType = ArchiveResponses.ZIP,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The archive", mediaTypes = ArchiveResponses.ZIP)
     public Response archive(
             @HeaderParam(AuditAccess.HEADER)
                     @Parameter(description = AuditAccess.SECRET_DESCRIPTION)

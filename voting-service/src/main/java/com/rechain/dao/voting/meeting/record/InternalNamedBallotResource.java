@@ -19,7 +19,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Reports to notification-service how each member's ballots in a meeting were cast (in person, on
@@ -43,7 +42,6 @@ public class InternalNamedBallotResource {
 
     /** Read-only; it uses POST to receive the list of members. */
     @POST
-    @Operation(hidden = true)
     public Response ballots(
             @PathParam("id") UUID meetingId,
             @NotNull @Valid InternalMissingVoterResource.VotersRequest members) {

@@ -2,6 +2,7 @@ package com.rechain.dao.voting.meeting.record;
 
 import com.rechain.dao.platform.domain.meeting.Meeting;
 import com.rechain.dao.platform.http.problem.ProblemResponses;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.voting.VotingProblem;
 import com.rechain.dao.voting.box.access.UncachedResponses;
@@ -25,11 +26,8 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
@@ -127,13 +125,7 @@ public class MeetingRecordResource {
             summary = "All that is needed to verify a meeting, as one file",
             description =
                     "Its records from the notice to the minutes, the journal, the notes and the archive of each vote. `./dao verify` checks it. docs/formats/meeting.md describes it.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The archive",
-            content =
-                    @Content(
-                            mediaType = ArchiveResponses.ZIP,
-                            schema = @Schema(type = SchemaType.STRING, format = "binary")))
+    @FileResponse(description = "The archive", mediaTypes = ArchiveResponses.ZIP)
     @Problems("meeting-state: the minutes are not finished, or it is a rehearsal")
     @Problems(
             "unavailable: the minutes are not in the log yet; repeat the request after Retry-After")

@@ -22,15 +22,13 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -68,13 +66,7 @@ public class ElectorateResource {
             summary = "How many may vote, and with what total weight",
             description =
                     "Frozen when the vote starts. The numbers are null until state is READY. merkleRoot commits to the weight of every voter.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The electorate",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = Electorate.class)))
+    @APIResponseSchema(value = Electorate.class, responseDescription = "The electorate")
     public Response electorate(@PathParam("id") UUID proposalId) {
         return access.find(proposalId, caller.userId())
                 .flatMap(box -> electorates.find(box.proposalId()))
@@ -93,13 +85,7 @@ public class ElectorateResource {
             summary = "Who may vote, each with the weight from the start",
             description =
                     "Sorted by id. Invitees who count and have not joined are marked as invited.")
-    @APIResponse(
-            responseCode = "200",
-            description = "A page of voters",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = VoterPage.class)))
+    @APIResponseSchema(value = VoterPage.class, responseDescription = "A page of voters")
     @Problems("malformed-request: limit or cursor")
     @Problems("not-found: no such proposal, you may not see it, or its vote has not started")
     public Response voters(
@@ -120,13 +106,7 @@ public class ElectorateResource {
             summary = "The weight of a voter on a proposal, and where it comes from",
             description =
                     "Includes the weight that others delegated to the voter, and that the voter delegated. While the tally is hidden, fields that reveal who has voted are null.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The voter",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = VoterView.class)))
+    @APIResponseSchema(value = VoterView.class, responseDescription = "The voter")
     @Problems("not-found: no such voter or proposal, or you may not see the proposal")
     public Response voter(@PathParam("id") UUID proposalId, @PathParam("userId") UUID userId) {
         return access.find(proposalId, caller.userId())
@@ -145,13 +125,7 @@ public class ElectorateResource {
     @Operation(
             operationId = "receivedWeight",
             summary = "The weight that a voter received, delegation by delegation")
-    @APIResponse(
-            responseCode = "200",
-            description = "A page of received weight",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = FlowPage.class)))
+    @APIResponseSchema(value = FlowPage.class, responseDescription = "A page of received weight")
     @Problems("malformed-request: limit or cursor")
     public Response received(
             @PathParam("id") UUID proposalId,

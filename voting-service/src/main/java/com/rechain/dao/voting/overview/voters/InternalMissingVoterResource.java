@@ -24,7 +24,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the people whom notification-service should remind of a vote. */
@@ -48,7 +47,6 @@ public class InternalMissingVoterResource {
 
     /** Filters the ids to eligible voters without a ballot. Read-only, despite the POST. */
     @POST
-    @Operation(hidden = true)
     public RecipientPage among(
             @PathParam("id") UUID proposalId,
             @QueryParam("withRepresented") @DefaultValue("false") boolean withRepresented,
@@ -58,7 +56,6 @@ public class InternalMissingVoterResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response missing(
             @PathParam("id") UUID proposalId,
             @QueryParam("withRepresented") @DefaultValue("false") boolean withRepresented,

@@ -20,7 +20,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Serves a vote's turnout to notification-service. It has no scores, so it also works while the
@@ -46,7 +45,6 @@ public class InternalTurnoutResource {
     record TurnoutView(long voters, String totalWeight, long ballots, String castWeight) {}
 
     @GET
-    @Operation(hidden = true)
     public Response turnout(@PathParam("id") UUID proposalId) {
         Box box = boxes.find(proposalId).orElse(null);
         Electorate electorate = electorates.find(proposalId).orElse(null);

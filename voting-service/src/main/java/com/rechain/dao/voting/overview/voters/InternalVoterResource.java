@@ -16,7 +16,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a vote's whole electorate, which notification-service notifies of the result. */
@@ -34,7 +33,6 @@ public class InternalVoterResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response voters(
             @PathParam("id") UUID proposalId,
             @QueryParam("after") @Nullable UUID after,

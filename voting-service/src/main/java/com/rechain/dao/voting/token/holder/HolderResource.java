@@ -13,13 +13,10 @@ import io.smallrye.common.annotation.RunOnVirtualThread;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP route that shows a wallet's weight in a vote, or why it has none. */
@@ -41,13 +38,9 @@ public class HolderResource {
             summary = "The weight of a wallet in a vote of token holders, or why it has none",
             description =
                     "Needs no sign-in. An address without a vote gets its balance at the vote's block, and the reason.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The standing of the address",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = HolderView.class)))
+    @APIResponseSchema(
+            value = HolderView.class,
+            responseDescription = "The standing of the address")
     @Problems("malformed-request: address")
     @Problems("not-found: no such proposal, it has no token, or its vote has not opened")
     public Response holder(@PathParam("id") UUID proposalId, @PathParam("address") String address) {

@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jboss.logging.Logger;
 
 /** Serves this service's data about a person to user-service. */
@@ -29,7 +28,6 @@ public class InternalPersonalDataResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response data(@PathParam("id") UUID personId) {
         StreamingOutput body = output -> write(personId, output);
         return Response.ok(body).type(MediaType.APPLICATION_JSON).build();
@@ -46,7 +44,6 @@ public class InternalPersonalDataResource {
 
     /** Checks that the data can be read at the moment, without reading it. */
     @HEAD
-    @Operation(hidden = true)
     public Response check() {
         documents.check();
         return Response.ok().build();

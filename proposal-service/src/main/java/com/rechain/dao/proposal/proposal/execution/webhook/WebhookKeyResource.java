@@ -14,13 +14,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.CacheControl;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +44,7 @@ public class WebhookKeyResource {
             description =
                     "For admins and owners of the space. Dao-Signature is v1= and the HMAC-SHA256, in hex, over Dao-Delivery, a dot,"
                             + " Dao-Timestamp, a dot and the body.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The key",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = WebhookKeyView.class)))
+    @APIResponseSchema(value = WebhookKeyView.class, responseDescription = "The key")
     @Problems("forbidden")
     @Problems("not-found: no such space, or webhooks are turned off")
     @Problems("membership-unknown")

@@ -19,13 +19,10 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.HttpHeaders;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -62,13 +59,7 @@ public class PublishResource {
             description =
                     "Freezes the wording, the rules, the actions and the settings of the space. The electorate is frozen at startsAt. If"
                             + " other members must sign first, the proposal is SIGNING until they have. If-Match is optional.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The published proposal",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The published proposal")
     @Problems(
             "forbidden: not the author, or not in a role that may publish (with actions: proposing.actionsRole)")
     @Problems("proposal-threshold: too little own weight")

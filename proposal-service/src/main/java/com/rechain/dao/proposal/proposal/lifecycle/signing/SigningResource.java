@@ -26,6 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
 /** The HTTP routes for signing a proposal. */
@@ -83,13 +84,7 @@ public class SigningResource {
             description =
                     "For members other than the author, in a role that the space accepts. Signing again changes nothing. The last"
                             + " signature that is needed publishes the proposal for the vote.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The proposal",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The proposal")
     @Problems({"forbidden", "own-proposal", "state-conflict"})
     @Problems("schedule-passed: too little time is left for the vote")
     @Problems("space-closed")
@@ -109,13 +104,7 @@ public class SigningResource {
     @Operation(
             operationId = "unsignProposal",
             summary = "Removes the caller's signature, as long as more are needed")
-    @APIResponse(
-            responseCode = "200",
-            description = "The proposal",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The proposal")
     @Problems("state-conflict")
     public Response unsign(@PathParam("id") UUID id) {
         UUID userId = caller.require().userId();

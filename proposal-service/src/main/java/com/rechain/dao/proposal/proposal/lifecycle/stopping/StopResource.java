@@ -29,9 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 @Path("/api/v1/proposals/{id}")
 @Tag(name = "proposals")
 @Authenticated
+@Consumes(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Problems({"forbidden", "not-found", "state-conflict"})
 @Problems("execution-under-way: try again")
@@ -65,20 +64,13 @@ public class StopResource {
 
     @POST
     @Path("/cancel")
-    @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "cancelProposal",
             summary = "Cancels a published proposal",
             description =
                     "The author may do this until voting begins. Moderators, admins and owners may do it until the vote is decided, and"
                             + " guardians until the actions are carried out.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The canceled proposal",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The canceled proposal")
     public Response cancel(
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,
@@ -88,20 +80,13 @@ public class StopResource {
 
     @POST
     @Path("/veto")
-    @Consumes(MediaType.APPLICATION_JSON)
     @Operation(
             operationId = "vetoProposal",
             summary = "Vetoes the actions of a proposal that has succeeded",
             description =
                     "Possible in CHALLENGE and QUEUED, for the roles in the space's settings (timelock.vetoRoles) when the proposal was"
                             + " published. By default these are guardians.")
-    @APIResponse(
-            responseCode = "200",
-            description = "The vetoed proposal",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_JSON,
-                            schema = @Schema(implementation = ProposalView.class)))
+    @APIResponseSchema(value = ProposalView.class, responseDescription = "The vetoed proposal")
     public Response veto(
             @PathParam("id") UUID id,
             @HeaderParam(IdempotentRequest.HEADER) @Nullable String key,

@@ -11,7 +11,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,6 @@ public class InternalSessionResource {
      */
     @GET
     @Path("/ended")
-    @Operation(hidden = true)
     public EndedSessionsUpdate ended(
             @QueryParam("since") @Nullable String since,
             @QueryParam("members") @DefaultValue("false") boolean members) {

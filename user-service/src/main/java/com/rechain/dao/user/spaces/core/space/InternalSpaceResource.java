@@ -16,7 +16,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the current state of a space to other services, from the primary. */
@@ -68,7 +67,6 @@ public class InternalSpaceResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response space(@PathParam("spaceId") UUID spaceId) {
         return spaces.find(new SpaceKey.ById(spaceId))
                 .map(SpaceSummary::of)

@@ -17,7 +17,6 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the weight changes of a period to voting-service, for auditors. */
@@ -39,7 +38,6 @@ public class InternalWeightChangeResource {
      * cursor cannot reach outside that period.
      */
     @GET
-    @Operation(hidden = true)
     public Response changes(
             @PathParam("spaceId") UUID spaceId,
             @QueryParam("from") @NotNull Instant from,

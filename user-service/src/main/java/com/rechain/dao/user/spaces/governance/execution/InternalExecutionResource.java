@@ -14,7 +14,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Executes the actions of passed proposals (roles, settings) for proposal-service. */
 @Path("/internal/v1/spaces/{spaceId}/executions/{executionId}")
@@ -33,7 +32,6 @@ public class InternalExecutionResource {
     public record ExecutionResult(String result) {}
 
     @PUT
-    @Operation(hidden = true)
     public Response execute(
             @PathParam("spaceId") UUID spaceId,
             @PathParam("executionId") UUID executionId,

@@ -17,7 +17,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Serves the current settings of a space to other services, and validates proposed changes. During
@@ -35,7 +34,6 @@ public class InternalSettingsResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response settings(@PathParam("spaceId") UUID spaceId) {
         return settings.find(spaceId)
                 .map(found -> Response.ok(found).build())
@@ -46,7 +44,6 @@ public class InternalSettingsResource {
     @POST
     @Path("/preview")
     @Consumes(MediaType.APPLICATION_JSON)
-    @Operation(hidden = true)
     public Response preview(@PathParam("spaceId") UUID spaceId, @NotNull JsonNode changes) {
         if (!(changes instanceof ObjectNode object)) {
             return ProblemResponses.of(

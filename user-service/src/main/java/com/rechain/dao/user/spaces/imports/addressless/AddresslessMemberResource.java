@@ -23,8 +23,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponseSchema;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -57,10 +55,10 @@ public class AddresslessMemberResource {
             summary = "Add a member without an address of their own",
             description =
                     "The person is a member at once, and cannot sign in. They vote on paper, with the code of a letter, or with links that go to a shared address.")
-    @APIResponse(
+    @APIResponseSchema(
+            value = MemberView.class,
             responseCode = "201",
-            description = "The new member",
-            content = @Content(schema = @Schema(implementation = MemberView.class)))
+            responseDescription = "The new member")
     @Problems({"space-closed", "space-limit-reached", "idempotency-key-reused"})
     @Problems("not-in-token-space")
     public Response add(

@@ -8,7 +8,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Reports to voting-service how many printed voting codes a meeting issued, for its minutes. */
 @Path("/internal/v1/spaces/{spaceId}/meetings/{meetingId}/letter-codes")
@@ -23,7 +22,6 @@ public class InternalLetterCodeResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public LetterCodeResource.CountsView count(@PathParam("meetingId") UUID meetingId) {
         return LetterCodeResource.CountsView.of(codes.issuedByMember(meetingId).values());
     }

@@ -15,7 +15,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Gives notification-service the links for the mails about a meeting. */
 @Path("/internal/v1/meeting-links")
@@ -37,7 +36,6 @@ public class InternalMeetingLinkResource {
             @NotNull @Size(max = 1000) List<@NotNull UUID> accountIds) {}
 
     @POST
-    @Operation(hidden = true)
     public Response links(@NotNull @Valid LinksRequest request) {
         return NoStoreResponses.ok(
                 new InternalBallotLinkResource.LinksView(

@@ -18,7 +18,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,6 @@ public class InternalRegisterResource {
     public record AccountIds(@NotNull @Size(max = 1000) List<@NotNull UUID> ids) {}
 
     @GET
-    @Operation(hidden = true)
     public Response page(
             @PathParam("spaceId") UUID spaceId, @QueryParam("after") @Nullable UUID after) {
         return Response.ok(register.pageAfter(spaceId, after == null ? Ids.BEFORE_ALL : after))
@@ -53,7 +51,6 @@ public class InternalRegisterResource {
     }
 
     @POST
-    @Operation(hidden = true)
     public List<Entry> among(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid AccountIds request) {
         return register.findMembers(spaceId, request.ids());
@@ -61,7 +58,6 @@ public class InternalRegisterResource {
 
     @POST
     @Path("/meetings/{meetingId}")
-    @Operation(hidden = true)
     public void keepInvitations(
             @PathParam("spaceId") UUID spaceId, @PathParam("meetingId") UUID meetingId) {
         meetings.meeting(spaceId, meetingId)

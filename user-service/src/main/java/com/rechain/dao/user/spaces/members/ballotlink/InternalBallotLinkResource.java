@@ -14,7 +14,6 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Gives notification-service the links for the mails about a vote. */
 @Path("/internal/v1/ballot-links")
@@ -44,7 +43,6 @@ public class InternalBallotLinkResource {
     }
 
     @POST
-    @Operation(hidden = true)
     public Response links(@NotNull @Valid LinksRequest request) {
         return NoStoreResponses.ok(
                 new LinksView(

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no space that I may see")
 public class JoinRequestResource {
     private final JoinRequestService requests;
     private final JoinRequestReads reads;
@@ -87,7 +88,6 @@ public class JoinRequestResource {
             responseCode = "200",
             description = "My earlier request waits for a decision",
             content = @Content(schema = @Schema(implementation = JoinRequestView.class)))
-    @Problems("not-found: no space that I may see")
     @Problems({"already-member", "user-banned", "joining-by-invitation", "space-closed"})
     @Problems("state-conflict: everyone can join at once")
     public Response ask(
@@ -103,7 +103,6 @@ public class JoinRequestResource {
             description = "For owners and admins.")
     @APIResponseSchema(value = JoinRequestPage.class, responseDescription = "One page")
     @Problems("forbidden: only owners and admins may")
-    @Problems("not-found: no space that I may see")
     public Response list(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("limit") @Nullable Integer limit,
@@ -119,7 +118,6 @@ public class JoinRequestResource {
             summary = "Withdraw my request to join",
             description = "Withdrawing it again changes nothing.")
     @APIResponse(responseCode = "204", description = "Withdrawn")
-    @Problems("not-found: no space that I may see")
     public Response withdraw(@PathParam("idOrSlug") String idOrSlug) {
         return respond(requests.withdraw(SpaceKey.parse(idOrSlug), caller.require().userId()));
     }

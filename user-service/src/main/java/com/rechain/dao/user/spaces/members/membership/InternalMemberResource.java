@@ -15,7 +15,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the current role and weight of a member to other services, from the primary. */
 @Path("/internal/v1/spaces/{spaceId}/members/{userId}")
@@ -33,7 +32,6 @@ public class InternalMemberResource {
     public record MemberSummary(UUID userId, SpaceRole role, Weight weight, Instant joinedAt) {}
 
     @GET
-    @Operation(hidden = true)
     public Response member(@PathParam("spaceId") UUID spaceId, @PathParam("userId") UUID userId) {
         return roster.member(spaceId, userId)
                 .map(member ->

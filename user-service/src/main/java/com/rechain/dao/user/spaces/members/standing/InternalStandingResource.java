@@ -10,7 +10,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Reports to notification-service whether mail recipients are members, invited or banned. */
 @Path("/internal/v1/standings")
@@ -32,7 +31,6 @@ public class InternalStandingResource {
     public record StandingsView(List<StandingView> standings) {}
 
     @POST
-    @Operation(hidden = true)
     public StandingsView standings(@NotNull @Valid StandingsRequest request) {
         return new StandingsView(standings.findAll(request.people()));
     }

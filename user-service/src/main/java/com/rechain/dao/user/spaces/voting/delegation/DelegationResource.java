@@ -39,6 +39,7 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 /** Lets members delegate their weight over HTTP, and take it back. */
 @Path("/api/v1/spaces")
 @Tag(name = "delegations")
+@Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
 @Problems("not-found: no space that I may see")
@@ -63,7 +64,6 @@ public class DelegationResource {
 
     @GET
     @Path("/{idOrSlug}/delegations")
-    @Authenticated
     @Operation(operationId = "listDelegations", summary = "My current delegations in a space")
     @APIResponseSchema(DelegationsView.class)
     public Response mine(@PathParam("idOrSlug") String idOrSlug) {
@@ -74,7 +74,6 @@ public class DelegationResource {
 
     @PUT
     @Path("/{idOrSlug}/delegations")
-    @Authenticated
     @Operation(
             operationId = "setDelegations",
             summary = "Delegate my weight",
@@ -125,7 +124,6 @@ public class DelegationResource {
 
     @DELETE
     @Path("/{idOrSlug}/delegations/{delegateId}")
-    @Authenticated
     @Operation(
             operationId = "removeDelegation",
             summary = "Take back my weight from a delegate",

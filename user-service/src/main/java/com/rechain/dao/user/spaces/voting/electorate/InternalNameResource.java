@@ -13,7 +13,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the names of voters to voting-service, for auditors. Never returns email addresses. */
 @Path("/internal/v1/spaces/{spaceId}/names")
@@ -31,7 +30,6 @@ public class InternalNameResource {
     public record NamesRequest(@NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> ids) {}
 
     @POST
-    @Operation(hidden = true)
     public Response names(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid NamesRequest request) {
         return Response.ok(names.findNames(spaceId, request.ids())).build();

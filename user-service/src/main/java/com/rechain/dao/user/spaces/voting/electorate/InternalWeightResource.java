@@ -18,7 +18,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Serves an account's weight immediately before an instant, from the primary. During an upgrade,
@@ -41,7 +40,6 @@ public class InternalWeightResource {
     public record WeightResponse(Weight weight) {}
 
     @GET
-    @Operation(hidden = true)
     public Response weight(
             @PathParam("spaceId") UUID spaceId,
             @PathParam("userId") UUID userId,

@@ -14,7 +14,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
  * Serves an author's role and weight and the space's settings to proposal-service, before it
@@ -33,7 +32,6 @@ public class InternalPublishingResource {
     }
 
     @POST
-    @Operation(hidden = true)
     public Response facts(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid PublishingQuestion question) {
         return publishing

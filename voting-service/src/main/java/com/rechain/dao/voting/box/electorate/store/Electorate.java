@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The electorate of a vote in the API. Its numbers, root and block are null until it is READY. */
 @JsonInclude(JsonInclude.Include.ALWAYS)
+@Schema(name = "Electorate")
 public record Electorate(
         UUID proposalId,
         @Schema(description = "Members and weights are those of this instant") Instant at,

@@ -8,7 +8,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /** Lets notification-service check whether an auditor's link covers a meeting. */
@@ -24,7 +23,6 @@ public class InternalAuditResource {
 
     /** Returns 204 if the link covers the meeting, and 404 otherwise. */
     @GET
-    @Operation(hidden = true)
     public Response covers(
             @PathParam("id") UUID meetingId,
             @HeaderParam(AuditAccess.HEADER) @Nullable String secret) {

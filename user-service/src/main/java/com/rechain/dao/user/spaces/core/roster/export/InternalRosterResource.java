@@ -12,7 +12,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +33,6 @@ public class InternalRosterResource {
 
     /** Returns one page, which is empty if there is no such space. */
     @GET
-    @Operation(hidden = true)
     public RosterView roster(
             @PathParam("spaceId") UUID spaceId,
             @QueryParam("after") @Nullable UUID after,

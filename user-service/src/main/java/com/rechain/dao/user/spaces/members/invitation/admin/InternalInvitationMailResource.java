@@ -12,7 +12,6 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Lets notification-service report the mails about invitations that it could not deliver. */
 @Path("/internal/v1/invitation-mails")
@@ -32,7 +31,6 @@ public class InternalInvitationMailResource {
             @NotNull @Size(min = 1, max = 1000) List<@NotNull UUID> linkIds) {}
 
     @POST
-    @Operation(hidden = true)
     public Response report(@NotNull @Valid MailReportRequest request) {
         states.report(request.state(), request.linkIds());
         return Response.noContent().build();

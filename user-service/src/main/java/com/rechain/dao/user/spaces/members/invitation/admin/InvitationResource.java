@@ -59,6 +59,7 @@ import org.jspecify.annotations.Nullable;
 @Authenticated
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("forbidden: my role does not allow this")
 public class InvitationResource {
     private final InvitationService invitations;
     private final InvitationReads reads;
@@ -124,7 +125,6 @@ public class InvitationResource {
             responseCode = "200",
             description = "The same invitation is pending already; nothing was sent",
             content = @Content(schema = @Schema(implementation = InvitationView.class)))
-    @Problems("forbidden: my role does not allow this")
     @Problems("not-found: no such space that I may see, or no such user")
     @Problems({"already-member", "user-banned", "space-closed", "space-limit-reached"})
     @Problems("idempotency-key-reused")
@@ -150,7 +150,6 @@ public class InvitationResource {
             summary = "Revoke an invitation",
             description = "For owners and admins. Revoking it again changes nothing.")
     @APIResponse(responseCode = "204", description = "Revoked")
-    @Problems("forbidden: my role does not allow this")
     @Problems("not-found: no such space that I may see, or no such invitation")
     @Problems("invitation-closed: it was answered")
     public Response revoke(
@@ -169,7 +168,6 @@ public class InvitationResource {
                     "For owners and admins. It can be accepted as long as after it was first sent, also if it has"
                             + " expired meanwhile. Links in earlier mails stop working.")
     @APIResponseSchema(value = InvitationView.class, responseDescription = "Sent again")
-    @Problems("forbidden: my role does not allow this")
     @Problems("not-found: no such space that I may see, or no such invitation")
     @Problems("invitation-closed: it was answered or revoked, or has ended")
     @Problems({"space-closed", "space-limit-reached"})

@@ -6,6 +6,7 @@ import com.rechain.dao.platform.http.export.DownloadName;
 import com.rechain.dao.platform.http.export.TableContent;
 import com.rechain.dao.platform.http.export.TableDownloads;
 import com.rechain.dao.platform.http.export.TableFormat;
+import com.rechain.dao.platform.openapi.FileResponse;
 import com.rechain.dao.platform.openapi.Problems;
 import com.rechain.dao.user.spaces.core.roster.RoleReads;
 import com.rechain.dao.user.spaces.core.space.lookup.SpaceReads;
@@ -20,10 +21,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.function.BiFunction;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +66,9 @@ public class MemberExportResource {
                             + " be changed and sent to /spaces/{idOrSlug}/weights. The SHA-256 of the"
                             + " file follows it in the trailer Repr-Digest. In CSV, an apostrophe is"
                             + " put before text that a spreadsheet would calculate.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The file",
-            content = {
-                @Content(mediaType = "text/csv", schema = @Schema(type = SchemaType.STRING)),
-                @Content(
-                        mediaType =
-                                "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-                        schema = @Schema(type = SchemaType.STRING, format = "binary"))
-            })
+            mediaTypes = {"text/csv", FileResponse.XLSX})
     public Response export(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("format")
@@ -100,13 +92,9 @@ public class MemberExportResource {
                     "A line for `sha256sum --check`. It stays the same until a member changes."
                             + " Owners and admins get another one than other callers, because their"
                             + " file has addresses.")
-    @APIResponse(
-            responseCode = "200",
+    @FileResponse(
             description = "The checksum and the name of the file",
-            content =
-                    @Content(
-                            mediaType = MediaType.TEXT_PLAIN,
-                            schema = @Schema(type = SchemaType.STRING)))
+            mediaTypes = MediaType.TEXT_PLAIN)
     public Response checksum(
             @PathParam("idOrSlug") String idOrSlug,
             @QueryParam("format")

@@ -24,7 +24,6 @@ import jakarta.ws.rs.core.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +44,6 @@ public class InternalDelegationResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response delegations(
             @PathParam("spaceId") UUID spaceId,
             @QueryParam("at") @NotNull String at,

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "delegations")
 @Produces(MediaType.APPLICATION_JSON)
 @RunOnVirtualThread
+@Problems("not-found: no space that I may see")
 public class DelegateResource {
     private final SpaceReads spaces;
     private final CurrentCaller caller;
@@ -45,7 +46,6 @@ public class DelegateResource {
     @Path("/{idOrSlug}/delegates")
     @Operation(operationId = "listDelegates", summary = "The delegates who receive the most weight")
     @APIResponseSchema(DelegateList.class)
-    @Problems("not-found: no space that I may see")
     public Response delegates(
             @PathParam("idOrSlug") String idOrSlug,
             @Parameter(description = "For proposals with this label") @QueryParam("topic")
@@ -71,7 +71,6 @@ public class DelegateResource {
             description =
                     "Counts the delegations for the whole space. Without any, the numbers are 0.")
     @APIResponseSchema(DelegateView.class)
-    @Problems("not-found: no space that I may see")
     public Response delegate(
             @PathParam("idOrSlug") String idOrSlug, @PathParam("userId") UUID userId) {
         SpaceView space = spaces.require(idOrSlug, caller.userId());

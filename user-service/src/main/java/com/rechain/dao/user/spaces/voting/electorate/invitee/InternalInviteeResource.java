@@ -22,7 +22,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the invitees of a vote, and their acceptances, to other services. */
 @Path("/internal/v1/spaces/{spaceId}/invitees")
@@ -41,7 +40,6 @@ public class InternalInviteeResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public Response invitees(
             @PathParam("spaceId") UUID spaceId, @QueryParam("at") @NotNull String at) {
         Instant instant = Instants.parse("at", at);
@@ -54,7 +52,6 @@ public class InternalInviteeResource {
 
     @GET
     @Path("/acceptances")
-    @Operation(hidden = true)
     public List<Acceptance> acceptances(
             @PathParam("spaceId") UUID spaceId, @QueryParam("since") @NotNull String since) {
         return invitees.acceptances(spaceId, Instants.parse("since", since));
@@ -65,7 +62,6 @@ public class InternalInviteeResource {
 
     @POST
     @Path("/contacts")
-    @Operation(hidden = true)
     public List<InviteeContact> contacts(
             @PathParam("spaceId") UUID spaceId, @NotNull @Valid InvitationIds request) {
         return contacts.findAll(spaceId, request.ids());

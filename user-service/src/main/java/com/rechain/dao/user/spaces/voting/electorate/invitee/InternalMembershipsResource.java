@@ -11,7 +11,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.UUID;
-import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves an account's spaces, and the invitations it joined by, to voting-service. */
 @Path("/internal/v1/memberships")
@@ -26,7 +25,6 @@ public class InternalMembershipsResource {
     }
 
     @GET
-    @Operation(hidden = true)
     public List<JoinedSpace> memberships(@QueryParam("userId") @NotNull UUID userId) {
         return invitees.memberships(userId);
     }
