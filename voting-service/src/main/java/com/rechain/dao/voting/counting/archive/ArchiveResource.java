@@ -79,6 +79,7 @@ public class ArchiveResource {
                     "The text, the rules, the electorate, the ballots that count, the result, and their proofs from the public log."
                             + " `./dao verify` checks it. docs/formats/archive.md describes it.")
     @FileResponse(description = "The archive", mediaTypes = ArchiveResponses.ZIP)
+    @Problems("not-found: no such proposal, or you may not see it")
     @Problems("result-not-ready, with endsAt")
     @Problems("no-result: the vote was canceled, or is one of a rehearsal")
     @Problems("result-sealed: hidden until voting closes, and not certified yet")
