@@ -38,7 +38,7 @@ export function chooseWallet(wallets: readonly InstalledWallet[]): Promise<Insta
 
 export const offerWalletApps = () => showDialog("apps", () => <AppLinks />);
 
-export async function confirmChain(id: number, reason: "why" | "refused"): Promise<boolean> {
+export async function confirmChain(id: number, reason: "contract" | "refused"): Promise<boolean> {
   const [chain, text] = await Promise.all([chainName(id), loadText()]);
   return confirm({ title: text("chain"), body: text(`chain.${reason}`, { chain }), action: text("chain.switch") });
 }

@@ -9,7 +9,7 @@ import { isInSafe } from "./safe/frame";
 import { currentChain, type Wallet } from "./wallet";
 
 /** The prefix of the code that EIP-7702 attaches to an ordinary account, whose signature is valid on every chain. */
-const KEY_WITH_CODE = "0xef0100";
+const EIP_7702_PREFIX = "0xef0100";
 const KEY_SIGNATURE_LENGTH = 2 + 2 * 65;
 
 /** Signs a text (EIP-191) that will be checked on the chain `chainId`. */
@@ -39,12 +39,12 @@ export async function sendTransaction(
   return requestHex(wallet.provider, "eth_sendTransaction", [{ ...call, from: wallet.address, chainId: hex(chainId) }]);
 }
 
-/** Most keys sign the same on every chain, so this asks to switch chains only if the wallet needs it. */
+/** An ordinary account's signature is valid on every chain, so this asks to switch only if the wallet needs it. */
 async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<string>): Promise<string> {
   if ((await currentChain(wallet)) === chainId) {
     return sign();
   }
-  let reason: "why" | "refused" = "why";
+  let reason: "contract" | "refused" = "contract";
   if (!(await isContract(wallet))) {
     // Phantom refuses a sign-in that names another chain.
     const signature = await sign().catch((failure) =>
@@ -54,7 +54,7 @@ async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<stri
     if (signature !== null && signature.length <= KEY_SIGNATURE_LENGTH) {
       return signature;
     }
-    reason = signature === null ? "refused" : "why";
+    reason = signature === null ? "refused" : "contract";
   }
   if (!(await confirmChain(chainId, reason))) {
     throw new WalletError("wallet-wrong-chain");
@@ -66,7 +66,7 @@ async function signFor(wallet: Wallet, chainId: number, sign: () => Promise<stri
 async function isContract(wallet: Wallet): Promise<boolean> {
   // A wallet whose node is down can still sign.
   const code = await requestHex(wallet.provider, "eth_getCode", [wallet.address, "latest"]).catch(() => "0x");
-  return code !== "0x" && !code.toLowerCase().startsWith(KEY_WITH_CODE);
+  return code !== "0x" && !code.toLowerCase().startsWith(EIP_7702_PREFIX);
 }
 
 /** Selects the chain in the wallet, and offers to add it if that fails. */

@@ -46,7 +46,7 @@ export function RunningVoteControls(props: Props) {
             {text("close")}
           </ActionButton>
           {hasPaper && <ActionButton onPress={() => closeOrAsk(true)}>{text("close.paper")}</ActionButton>}
-          {/* A countdown waives nothing: the chair can still do without the sheet afterwards. */}
+          {/* After a countdown, the vote still waits for its paper ballots. The chair can skip them later. */}
           <ActionButton onPress={() => close({ paper: vote.paper, seconds: LAST_CALL_SECONDS })}>
             {text("close.soon")}
           </ActionButton>

@@ -35,7 +35,7 @@ interface Props {
   proposal: Schemas["Proposal"];
   /** The stored ballot that this one would replace. */
   ballot: Pick<Schemas["MyBallot"], "choice" | "reason"> | null;
-  /** Called before a wallet connects, so that the wallet's earlier ballot does not replace the form. */
+  /** Called before a wallet connects. The page then keeps this form open, even if that wallet has voted before. */
   onConnect(): void;
   onStored(receipt: Schemas["Receipt"], reason: string | null): void;
   onCancel: (() => void) | null;
@@ -58,8 +58,8 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
   );
   const inMemory = useState({ ...before, choice: signer?.resumed ?? before.choice });
   const [draft, setDraft] = isSecret ? inMemory : [savedDraft, setSavedDraft];
-  const { isChecking, encrypt, check } = useEncryption(proposal, signer?.isSignedIn);
-  const [isCheckedLate, setCheckedLate] = useState(false);
+  const { isChecking: isCheckingKey, encrypt, check: checkKey } = useEncryption(proposal, signer?.isSignedIn);
+  const [wasKeyCheckedOnSubmit, setKeyCheckedOnSubmit] = useState(false);
   const [error, setError] = useState<string | null>(null);
   const [problem, setProblem] = useState<DisplayError | "offline" | null>(null);
   const [isLoading, setLoading] = useState(false);
@@ -101,7 +101,7 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
       return;
     }
     if (isSecret && !encrypt) {
-      return check().then(() => setCheckedLate(true));
+      return checkKey().then(() => setKeyCheckedOnSubmit(true));
     }
     const unsigned = encrypt ? await encrypt(choice) : newPendingBallot(preview?.choice ?? choice, draft.reason);
     const ready = sign ? await sign(unsigned, refusal) : unsigned;
@@ -111,7 +111,7 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
   };
   // Resumes a ballot after the wallet's sign-in: asks for the signature once the election key is checked.
   useEffect(() => {
-    if (!isChecking && signer?.takeResumed()) {
+    if (!isCheckingKey && signer?.takeResumed()) {
       whileLoading(send());
     }
   });
@@ -173,7 +173,7 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
         </fieldset>
       )}
       <div role="alert">
-        {isCheckedLate && !failure && <p>{text("secret.checked")}</p>}
+        {wasKeyCheckedOnSubmit && !failure && <p>{text("secret.checked")}</p>}
         {failure &&
           (failure !== "offline" && failure.name === "KeyRefusedError" ? (
             <KeyRefusal error={failure as KeyRefusedError} />
@@ -192,8 +192,8 @@ export function BallotForm({ proposal, ballot, onConnect, onStored, onCancel, si
               type="submit"
               kind="primary"
               label={signer?.action ?? text(action)}
-              disabled={isChecking && isLastStep}
-              aria-busy={isLoading || isSent || (isChecking && isLastStep)}
+              disabled={isCheckingKey && isLastStep}
+              aria-busy={isLoading || isSent || (isCheckingKey && isLastStep)}
             />
           )}
           {leave && !isSent && <Button label={text(preview ? "back" : "keep")} onClick={leave} />}

@@ -23,8 +23,8 @@ public interface HealthConfig {
     Duration timeout();
 
     /**
-     * After how many checks in a row without a response an instance counts as down; first, one is
-     * enough.
+     * After how many checks in a row without a response an instance counts as down. For a new
+     * instance, one is enough.
      */
     @WithDefault("2")
     @Min(1)

@@ -83,9 +83,9 @@ public final class VerifyMain {
             throws CannotVerifyException, IOException, InterruptedException {
         String source = options.source();
         String log = options.logUrl();
-        PlatformClient searched = log == null ? null : PlatformClient.of(log);
+        PlatformClient logServer = log == null ? null : PlatformClient.of(log);
         if (!PlatformClient.isUrl(source)) {
-            return verify(Path.of(source), options, null, searched, findings);
+            return verify(Path.of(source), options, null, logServer, findings);
         }
         PlatformClient platform = PlatformClient.of(source);
         long since =
@@ -96,8 +96,13 @@ public final class VerifyMain {
         Path file = Files.createTempFile("vote-", ".zip");
         try {
             findings.progress("Downloading the archive");
-            UUID asked = platform.downloadArchive(source, export, since, token, file);
-            return verify(file, options, asked, searched == null ? platform : searched, findings);
+            UUID requestedVoteId = platform.downloadArchive(source, export, since, token, file);
+            return verify(
+                    file,
+                    options,
+                    requestedVoteId,
+                    logServer == null ? platform : logServer,
+                    findings);
         } finally {
             Files.deleteIfExists(file);
         }
@@ -106,13 +111,13 @@ public final class VerifyMain {
     private static Verification.ArchiveFacts verify(
             Path file,
             VerifyOptions options,
-            @Nullable UUID asked,
-            @Nullable PlatformClient searched,
+            @Nullable UUID requestedVoteId,
+            @Nullable PlatformClient logServer,
             Findings findings)
             throws CannotVerifyException, IOException, InterruptedException {
         if (Files.isDirectory(file)) {
             return new Verification(options, findings)
-                    .run(new Archive(file, findings), asked, searched);
+                    .run(new Archive(file, findings), requestedVoteId, logServer);
         }
         if (!Files.isRegularFile(file)) {
             throw new CannotVerifyException("There is no file " + file + ".");
@@ -123,7 +128,7 @@ public final class VerifyMain {
         }
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
             return new Verification(options, findings)
-                    .run(new Archive(zip, findings), asked, searched);
+                    .run(new Archive(zip, findings), requestedVoteId, logServer);
         } catch (ZipException _) {
             throw new CannotVerifyException(
                     options.source()

@@ -74,7 +74,7 @@ public class InviteeService {
     }
 
     /**
-     * Admits every invitee who has accepted into this vote, so that its voter list is complete.
+     * Adds all who have accepted their invitation to this vote, so that its voter list is complete.
      *
      * @throws RuntimeException if user-service does not answer
      */
@@ -136,7 +136,7 @@ public class InviteeService {
         }
     }
 
-    /** The invitees without an account, sorted by id. Reads nothing unless the rules count them. */
+    /** The invitees whose vote no account has claimed, by id. Empty unless invitees may vote. */
     public List<UnclaimedInvitee> unclaimed(Box box, UUID after, int limit) {
         return box.rules().inviteesEligible()
                 ? reads.read(connection ->
@@ -151,7 +151,8 @@ public class InviteeService {
     }
 
     private void claim(Invitee invitee, UUID userId) {
-        // An excluded member has no entry, so the primary key would not reject the claim.
+        // The primary key stops a voter from claiming a second vote, but excluded members have no
+        // row.
         if (boxes.find(invitee.proposalId())
                 .filter(box -> box.kind().excludedMembers().contains(userId))
                 .isPresent()) {
