@@ -25,8 +25,9 @@ final class WorkCounter implements AutoCloseable {
                     "\\bheartbeat\\b|^SELECT TIMESTAMPDIFF| AS due_|revoked_at >|\\bsigning_key\\b|^SELECT 1 FROM outbox|AS oldest|\\bbackup\\b"
                             + "|^SELECT proposal_id FROM box WHERE state = 'OPEN'|LEFT JOIN tally_announcement");
 
-    /** Beats, and the sample of the most-read keys. */
-    private static final Pattern TIMED_IN_REDIS = Pattern.compile("\"(beat |echo\")|:reads:");
+    /** Beats with their counts, and the sample of the most-read keys. */
+    private static final Pattern TIMED_IN_REDIS =
+            Pattern.compile("\"(beat |count |echo\")|:reads:");
 
     private final GeneralLog primary = new GeneralLog(Suite.get().backing().primary(), true);
     private final GeneralLog replica = new GeneralLog(Suite.get().backing().replica(), false);

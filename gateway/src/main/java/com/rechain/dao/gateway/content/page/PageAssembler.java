@@ -12,6 +12,7 @@ import com.rechain.dao.gateway.request.route.Route;
 import com.rechain.dao.gateway.request.route.RouteTable;
 import com.rechain.dao.platform.security.VerifiedToken;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
@@ -62,6 +63,8 @@ public final class PageAssembler {
         Gauge.builder("dao.gateway.page.bytes", memory, PagePartCache::bytes).register(registry);
         Gauge.builder("dao.gateway.page.lease", changes, known -> known.hasValidLeases() ? 1 : 0)
                 .strongReference(true)
+                .register(registry);
+        FunctionCounter.builder("dao.announcements.gaps", changes, PageInvalidations::gaps)
                 .register(registry);
     }
 

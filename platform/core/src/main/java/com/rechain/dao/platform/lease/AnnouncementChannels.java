@@ -7,7 +7,7 @@ public final class AnnouncementChannels {
 
     private AnnouncementChannels() {}
 
-    /** Invalidations and announcements within one service. */
+    /** Invalidations and announcements within one service, and the counts of their senders. */
     public static String ofService(String service) {
         return "dao:" + service + ":invalidate";
     }

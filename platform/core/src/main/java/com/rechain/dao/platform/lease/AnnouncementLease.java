@@ -7,11 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks whether this instance has received all announcements (changes published through Redis),
  * and so may trust its in-memory caches. Each instance publishes heartbeats. Receiving its own
- * renews its lease; the heartbeats of others show which of them may hold one. Thread-safe.
+ * renews its lease, unless a numbered message of its service is lost. The heartbeats of others show
+ * which of them may hold a lease. Thread-safe.
  */
 public final class AnnouncementLease {
     /** How long the lease lasts, from the sending of the heartbeat that renewed it. */
@@ -20,12 +23,20 @@ public final class AnnouncementLease {
     /** The maximum time for which a value is cached in memory under the lease. */
     public static final Duration MAX_CACHE_AGE = Duration.ofMinutes(10);
 
+    /** How long a message may be missing after its sender has counted it. Then it is a gap. */
+    public static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(AnnouncementLease.class);
     private static final long LENGTH_NANOS = LENGTH.toNanos();
 
     private final String service;
     private final LongSupplier nanos;
     private final InstantSource clock;
     private final Map<String, Peer> peers = new HashMap<>();
+    private final Map<String, ReceivedNumbers> senders = new HashMap<>();
+    private volatile boolean isMissingMessages;
+    private boolean isEndedByGap;
+    private long gaps;
     private volatile long leaseEndNanos;
     private volatile long completeSince = Long.MAX_VALUE;
     private volatile long settledAtNanos;
@@ -56,11 +67,21 @@ public final class AnnouncementLease {
 
     /**
      * The time, in microseconds, since which this instance has missed no change in its service.
-     * {@link Long#MAX_VALUE} without the lease, or while another instance may be making unannounced
-     * changes.
+     * {@link Long#MAX_VALUE} without the lease, while a message is missing, or while another
+     * instance may be making unannounced changes.
      */
     public long completeSince() {
-        return holds() ? completeSince : Long.MAX_VALUE;
+        return holds() && !isMissingMessages ? completeSince : Long.MAX_VALUE;
+    }
+
+    /** Whether a message is late, or was lost and the lease has not been renewed since. */
+    public boolean isMissingMessages() {
+        return isMissingMessages;
+    }
+
+    /** How often a lost message has ended the lease. */
+    public synchronized long gaps() {
+        return gaps;
     }
 
     /** Ends the lease, because messages may be missed from now on. */
@@ -73,12 +94,28 @@ public final class AnnouncementLease {
     /** Restarts after a new subscription, and drops peers that may have left meanwhile. */
     public synchronized void begin() {
         end();
+        senders.clear();
         long now = nanos.getAsLong();
         peers.values().removeIf(peer -> now - peer.lastHeard() > LENGTH_NANOS);
     }
 
-    /** Renews the lease, because this instance's own heartbeat has come back. */
-    public synchronized void renew(long sentAt) {
+    /**
+     * Renews the lease, because this instance's own heartbeat has come back. If a message is lost,
+     * ends the lease instead; the next heartbeat starts a new one.
+     *
+     * @return false after such a gap. The caller must then drop what it holds in memory
+     */
+    public synchronized boolean renew(long sentAt) {
+        // Measured up to the sending of the heartbeat, so a pause of this process is no gap.
+        long overdue = sentAt - MAX_DELAY.toNanos();
+        if (senders.values().stream().anyMatch(sender -> sender.isMissingSince(overdue))) {
+            endByGap();
+            return false;
+        }
+        senders.values()
+                .removeIf(sender -> sentAt - sender.lastHeardNanos() > MAX_CACHE_AGE.toNanos());
+        isEndedByGap = false;
+        updateMissing();
         if (isNew) {
             settledAtNanos = nanos.getAsLong() + LENGTH_NANOS;
             isNew = false;
@@ -89,6 +126,28 @@ public final class AnnouncementLease {
             completeSince = Micros.of(clock.instant());
         }
         leaseEndNanos = sentAt + LENGTH_NANOS;
+        return true;
+    }
+
+    /** Records that a numbered message has arrived, or that its sender has withdrawn it. */
+    synchronized void recordNumber(String sender, long number) {
+        numbersOf(sender).recordNumber(number, nanos.getAsLong());
+        updateMissing();
+    }
+
+    /** Records that an instance of this service has published all messages up to {@code count}. */
+    synchronized void recordCount(String sender, long count) {
+        if (numbersOf(sender).recordCount(count, nanos.getAsLong())) {
+            completeSince = Long.MAX_VALUE;
+        }
+        updateMissing();
+    }
+
+    /** Records the count in a shutdown notice, unless the sender belongs to another service. */
+    synchronized void recordFinalCount(String sender, long count) {
+        if (senders.containsKey(sender)) {
+            recordCount(sender, count);
+        }
     }
 
     public synchronized void recordHeartbeat(String instance, String peerService) {
@@ -125,6 +184,23 @@ public final class AnnouncementLease {
             }
         });
         return holders;
+    }
+
+    private ReceivedNumbers numbersOf(String sender) {
+        return senders.computeIfAbsent(sender, _ -> new ReceivedNumbers());
+    }
+
+    private void updateMissing() {
+        isMissingMessages =
+                isEndedByGap || senders.values().stream().anyMatch(ReceivedNumbers::isMissingAny);
+    }
+
+    private void endByGap() {
+        end();
+        senders.values().forEach(ReceivedNumbers::skipMissing);
+        isEndedByGap = true;
+        gaps++;
+        LOG.warn("Missed a message of {} in Redis; dropping the data cached in memory", service);
     }
 
     /**

@@ -9,6 +9,7 @@ import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Tags;
 import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.lease.InvalidationMessage;
+import com.rechain.dao.platform.lease.SentNumbers;
 import com.rechain.dao.platform.storage.announce.AnnouncementListener;
 import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.platform.time.Micros;
@@ -47,6 +48,7 @@ public class CacheRegistry implements AnnouncementListener {
     private final Clock clock;
     private final RedisKeys keys;
     private final String channel;
+    private final SentNumbers numbers;
     private final AnnouncementLease lease;
     private final Timer remoteStaleness;
     private volatile Consumer<TieredCache<?, ?>> afterFlush = _ -> {};
@@ -62,6 +64,7 @@ public class CacheRegistry implements AnnouncementListener {
         this.clock = clock;
         keys = new RedisKeys(service);
         channel = announcements.channel();
+        numbers = announcements.numbers();
         lease = announcements.lease();
         remoteStaleness = metrics.timer("dao.cache.staleness", "cache", "all", "tier", "redis");
         announcements.listen(this);
@@ -112,7 +115,8 @@ public class CacheRegistry implements AnnouncementListener {
             InvalidationMessage change = new InvalidationMessage(version, tag);
             notifyObservers(change);
             changes.add(
-                    new InvalidationCommand(change, keys.stamp(tag), channel, Optional.empty()));
+                    new InvalidationCommand(
+                            change, keys.stamp(tag), channel, numbers, Optional.empty()));
         });
         remote.publish(changes);
     }
@@ -134,7 +138,7 @@ public class CacheRegistry implements AnnouncementListener {
         boolean published =
                 remote.invalidate(
                         new InvalidationCommand(
-                                invalidation, keys.stamp(tag), channel, edgeChannel(tag)));
+                                invalidation, keys.stamp(tag), channel, numbers, edgeChannel(tag)));
         if (published) {
             long micros = Micros.of(clock.instant()) - invalidation.version();
             remoteStaleness.record(Math.max(0, micros), TimeUnit.MICROSECONDS);
@@ -144,6 +148,11 @@ public class CacheRegistry implements AnnouncementListener {
     /** Whether a cache recently returned an invalidated value while the primary was down. */
     public boolean hasServedStaleData() {
         return invalidationTimes.hadRecentStaleRead();
+    }
+
+    /** Whether an invalidation is late or lost, so that the caches may return old values. */
+    public boolean isMissingInvalidations() {
+        return lease.isMissingMessages();
     }
 
     List<TieredCache<?, ?>> all() {
@@ -167,6 +176,10 @@ public class CacheRegistry implements AnnouncementListener {
     @Override
     public void onGap() {
         clearLocalTiers();
+    }
+
+    @Override
+    public void onSubscribed() {
         remote.requeueRecent();
     }
 

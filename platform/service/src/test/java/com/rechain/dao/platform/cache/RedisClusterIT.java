@@ -7,17 +7,28 @@ import com.rechain.dao.devstack.backing.RedisCluster;
 import com.rechain.dao.platform.cache.local.CacheStatistics;
 import com.rechain.dao.platform.cache.redis.RedisKeys;
 import com.rechain.dao.platform.cache.redis.SharedHotKeys;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.Audience;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.test.backing.embedded.RedisClusterResource;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.vertx.mutiny.redis.client.Redis;
+import io.vertx.mutiny.redis.client.Request;
+import io.vertx.mutiny.redis.client.Response;
 import jakarta.inject.Inject;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests the caches on a Redis Cluster whose slots move and whose nodes fail. */
@@ -96,6 +107,43 @@ class RedisClusterIT {
                         return two.there.read(key) == missed && two.loads.get() == loads;
                     });
         }
+    }
+
+    @Test
+    void concurrentMessagesThroughAllNodesAndAFailedAttemptAreNoGap() {
+        AtomicBoolean failsOnce = new AtomicBoolean();
+        BestEffortRedis failing =
+                new BestEffortRedis(redis, new SimpleMeterRegistry(), TwoInstances.LIMIT) {
+                    @Override
+                    public @Nullable Response send(Request request) {
+                        return failsOnce.getAndSet(false) ? null : super.send(request);
+                    }
+                };
+        try (TwoInstances two = new TwoInstances(redis, failing, clock)) {
+            two.awaitLeases();
+            Set<String> heard = ConcurrentHashMap.newKeySet();
+            two.there.registry().observe((tag, _) -> heard.add(tag));
+
+            failsOnce.set(true);
+            try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+                for (int i = 0; i < 200; i++) {
+                    threads.execute(() -> publishInEveryWay(two));
+                }
+            }
+
+            await().atMost(TwoInstances.LIMIT).until(() -> heard.size() == 400);
+            // Longer than a missing message needs to be counted.
+            await().during(AnnouncementLease.LENGTH)
+                    .atMost(TwoInstances.LIMIT)
+                    .until(() -> !two.there.lease().isMissingMessages());
+            assertThat(two.there.lease().gaps()).isZero();
+        }
+    }
+
+    private static void publishInEveryWay(TwoInstances two) {
+        two.write(UUID.randomUUID().toString());
+        two.here.registry().announce(Map.of("vote:" + UUID.randomUUID(), 1L));
+        two.here.listener().announce(Audience.SERVICE, List.of("hello")).join();
     }
 
     @Test

@@ -3,9 +3,12 @@ package com.rechain.dao.platform.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import com.rechain.dao.platform.cache.redis.InvalidationCommand;
 import com.rechain.dao.platform.cache.redis.RedisStore;
 import com.rechain.dao.platform.cache.spec.CacheSpec;
 import com.rechain.dao.platform.cache.spec.Codec;
+import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.InvalidationMessage;
 import com.rechain.dao.platform.storage.announce.Announcements;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
 import com.rechain.dao.platform.storage.replica.Versioned;
@@ -39,6 +42,14 @@ final class TwoInstances implements AutoCloseable {
         long read(String key) {
             return Long.parseLong(new String(cache.get(key, 0).find().orElseThrow(), UTF_8));
         }
+
+        AnnouncementLease lease() {
+            return listener.lease();
+        }
+
+        private boolean isComplete() {
+            return lease().isSettled() && lease().completeSince() != Long.MAX_VALUE;
+        }
     }
 
     TwoInstances(Redis redis, BestEffortRedis bestEffort, Clock clock) {
@@ -55,6 +66,26 @@ final class TwoInstances implements AutoCloseable {
     long write(String key) {
         long value = written.incrementAndGet();
         here.registry().invalidate(Micros.of(clock.instant()), List.of("thing:" + key));
+        return value;
+    }
+
+    /** Waits until both instances have the lease and check each other's numbers. */
+    void awaitLeases() {
+        await().atMost(LIMIT).until(() -> here.isComplete() && there.isComplete());
+    }
+
+    /** Commits a new value whose invalidation reaches Redis, but no subscriber. */
+    long writeAndLoseTheMessage(String key, BestEffortRedis redis) {
+        long value = written.incrementAndGet();
+        String tag = "thing:" + key;
+        new RedisStore(redis)
+                .invalidate(
+                        new InvalidationCommand(
+                                new InvalidationMessage(Micros.of(clock.instant()), tag),
+                                here.registry().redisKeys().stamp(tag),
+                                "without-subscribers",
+                                here.listener().numbers(),
+                                Optional.empty()));
         return value;
     }
 
@@ -76,9 +107,10 @@ final class TwoInstances implements AutoCloseable {
         CacheRegistry registry =
                 new CacheRegistry(
                         remote, listener, new SimpleMeterRegistry(), clock, "trial-service");
+        // Not the name in CachedThing: its stamps in the same Redis come from a fixed clock.
         TieredCache<String, byte[]> cache =
                 registry.create(
-                        CacheSpec.<String, byte[]>named("two")
+                        CacheSpec.<String, byte[]>named("pair")
                                 .keyedBy("a name", text -> text)
                                 .sharing("what was written last", Codec.BYTES)
                                 .expiringAfter(Duration.ofMinutes(10))

@@ -4,6 +4,7 @@ import com.rechain.dao.gateway.channel.ChannelSubscriber;
 import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.lease.AnnouncementChannels;
 import com.rechain.dao.platform.lease.AnnouncementLease;
+import com.rechain.dao.platform.lease.ChannelReader;
 import com.rechain.dao.platform.lease.InvalidationMessage;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -20,6 +21,7 @@ public final class CacheLeaseSubscriber implements ChannelSubscriber {
     private final String instance = Ids.next().toString();
     private final PageInvalidations changes;
     private final BiConsumer<String, String> publish;
+    private final List<Invalidations> ofServices;
     private boolean isConnected;
 
     /**
@@ -28,17 +30,18 @@ public final class CacheLeaseSubscriber implements ChannelSubscriber {
     public CacheLeaseSubscriber(PageInvalidations changes, BiConsumer<String, String> publish) {
         this.changes = changes;
         this.publish = publish;
+        ofServices =
+                PageInvalidations.SERVICES.stream()
+                        .map(service ->
+                                new Invalidations(
+                                        AnnouncementChannels.ofService(service.label()),
+                                        new ChannelReader(instance, changes.lease(service))))
+                        .toList();
     }
 
     /** These subscribers must share one connection, and be subscribed in this order. */
     public List<ChannelSubscriber> subscribers() {
-        return Stream.<ChannelSubscriber>concat(
-                        PageInvalidations.SERVICES.stream()
-                                .map(one ->
-                                        new Invalidations(
-                                                AnnouncementChannels.ofService(one.label()))),
-                        Stream.of(this))
-                .toList();
+        return Stream.<ChannelSubscriber>concat(ofServices.stream(), Stream.of(this)).toList();
     }
 
     @Override
@@ -74,7 +77,11 @@ public final class CacheLeaseSubscriber implements ChannelSubscriber {
         String[] words = message.split(" ", 4);
         switch (words[0]) {
             case "beat" -> onHeartbeat(words[1], Long.parseLong(words[2]), words[3]);
-            case "bye" -> changes.eachLease(lease -> lease.recordShutdown(words[1]));
+            case "bye" -> {
+                // The notice has the sender's final count.
+                ofServices.forEach(service -> service.receive(message));
+                changes.eachLease(lease -> lease.recordShutdown(words[1]));
+            }
             case "tell" -> {
                 words[3].lines().forEach(changes.members()::onAnnouncement);
                 publish.accept(
@@ -89,15 +96,18 @@ public final class CacheLeaseSubscriber implements ChannelSubscriber {
         if (!sender.equals(instance)) {
             changes.eachLease(lease -> lease.recordHeartbeat(sender, service));
         } else if (isConnected) {
+            // After a gap, parts of that service are older than its next lease, and never used.
             changes.eachLease(lease -> lease.renew(sentAt));
         }
     }
 
     private final class Invalidations implements ChannelSubscriber {
         private final String channel;
+        private final ChannelReader reader;
 
-        Invalidations(String channel) {
+        Invalidations(String channel, ChannelReader reader) {
             this.channel = channel;
+            this.reader = reader;
         }
 
         @Override
@@ -107,7 +117,8 @@ public final class CacheLeaseSubscriber implements ChannelSubscriber {
 
         @Override
         public void receive(String message) {
-            InvalidationMessage.read(message)
+            reader.read(message)
+                    .flatMap(InvalidationMessage::read)
                     .map(InvalidationMessage::tag)
                     .ifPresent(tag -> {
                         if (tag.startsWith(FLUSH)) {

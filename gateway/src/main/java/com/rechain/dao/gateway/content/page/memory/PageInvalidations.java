@@ -68,6 +68,11 @@ public final class PageInvalidations {
         return lease(Service.USER).isSettled() && members.isCurrent();
     }
 
+    /** How often a lost message has ended the lease for a service. */
+    public long gaps() {
+        return leases.values().stream().mapToLong(AnnouncementLease::gaps).sum();
+    }
+
     /** Whether a response requested at the given time reflects all changes to its tags. */
     boolean isCurrent(Service service, long requestedAtNanos, List<String> tags) {
         long completeSinceMicros = lease(service).completeSince();
@@ -84,7 +89,7 @@ public final class PageInvalidations {
         leases.values().forEach(action);
     }
 
-    private AnnouncementLease lease(Service service) {
+    AnnouncementLease lease(Service service) {
         return Objects.requireNonNull(leases.get(service));
     }
 }

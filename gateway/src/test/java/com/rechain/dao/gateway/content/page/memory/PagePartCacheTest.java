@@ -162,6 +162,36 @@ class PagePartCacheTest {
         assertThat(found(ADA)).isEmpty();
     }
 
+    @Test
+    void aLossThatOnlyTheShutdownNoticeRevealsEndsWhatIsOlder() {
+        ofProposals().receive("count proposals-2 0");
+        keep("shared", SPACE);
+
+        holder.receive("bye users-1 5");
+        assertThat(found(ADA)).containsExactly("shared");
+        holder.receive("bye proposals-2 1");
+        assertThat(found(ADA)).isEmpty();
+        seconds(3);
+        keep("public", PagePartCacheRules.ANYONE);
+
+        assertThat(found(ADA)).containsExactly("public");
+        assertThat(changes.gaps()).isEqualTo(1);
+    }
+
+    @Test
+    void numberedMessagesThatAreNoInvalidationsLeaveNoGap() {
+        ofProposals().receive("count proposals-1 0");
+        keep("shared", SPACE);
+        keep("public", PagePartCacheRules.ANYONE);
+
+        ofProposals().receive("number proposals-1 2\n1 tag:shared");
+        ofProposals().receive("tell proposals-1 7 number proposals-1 1\nwrote someone 1");
+        ofProposals().receive("count proposals-1 2");
+        seconds(3);
+
+        assertThat(found(ADA)).containsExactly("public");
+    }
+
     private void keep(String address, String readers) {
         PagePartCacheRules mark =
                 new PagePartCacheRules(readers, 60_000, false, List.of("tag:" + address));
@@ -182,14 +212,15 @@ class PagePartCacheTest {
     }
 
     private void invalidate(String tag) {
-        ChannelSubscriber ofProposals =
-                holder.subscribers().stream()
-                        .filter(one ->
-                                one.channel()
-                                        .equals(AnnouncementChannels.ofService("proposal-service")))
-                        .findAny()
-                        .orElseThrow();
-        ofProposals.receive("1 " + tag);
+        ofProposals().receive("1 " + tag);
+    }
+
+    private ChannelSubscriber ofProposals() {
+        return holder.subscribers().stream()
+                .filter(one ->
+                        one.channel().equals(AnnouncementChannels.ofService("proposal-service")))
+                .findAny()
+                .orElseThrow();
     }
 
     private void list(long ageMillis, ChangedMembers.Change... changed) {

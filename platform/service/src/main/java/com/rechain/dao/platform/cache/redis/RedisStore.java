@@ -61,17 +61,25 @@ public class RedisStore {
             redis.call('SET', KEYS[1], ARGV[2], 'PX', ARGV[3])
             return 1\
             """;
+    // An invalidation is published twice: with its number, and then plain for older releases.
     private static final String INVALIDATE =
             """
             local dead = redis.call('GET', KEYS[1])
             if not dead or dead < ARGV[1] then redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2]) end
             redis.call('PUBLISH', ARGV[3], ARGV[4])
-            if ARGV[5] ~= '' then redis.call('PUBLISH', ARGV[5], ARGV[6]) end
+            redis.call('PUBLISH', ARGV[3], ARGV[5])
+            if ARGV[6] ~= '' then redis.call('PUBLISH', ARGV[6], ARGV[7]) end
             return 1\
             """;
 
     private static final String PUBLISH =
-            "for i = 1, #ARGV, 2 do redis.call('PUBLISH', ARGV[i], ARGV[i + 1]) end return 1";
+            """
+            for i = 1, #ARGV, 3 do
+                redis.call('PUBLISH', ARGV[i], ARGV[i + 1])
+                redis.call('PUBLISH', ARGV[i], ARGV[i + 2])
+            end
+            return 1\
+            """;
 
     private final BestEffortRedis redis;
     private final UnsentInvalidations unsent = new UnsentInvalidations();
@@ -168,11 +176,7 @@ public class RedisStore {
      */
     public boolean invalidate(InvalidationCommand invalidation) {
         unsent.remember(invalidation);
-        if (!sendInvalidation(invalidation)) {
-            unsent.add(invalidation);
-            return false;
-        }
-        return true;
+        return sendInvalidation(invalidation);
     }
 
     public void sendUnsent() {
@@ -195,9 +199,13 @@ public class RedisStore {
         // The key only chooses a node of a cluster.
         Request request =
                 Request.cmd(Command.EVAL).arg(PUBLISH).arg(1).arg(changes.getFirst().stampKey());
-        changes.forEach(change -> request.arg(change.channel()).arg(change.message().write()));
-        if (redis.send(request) == null) {
-            changes.forEach(unsent::add);
+        long[] numbers = new long[changes.size()];
+        for (int i = 0; i < numbers.length; i++) {
+            numbers[i] = addMessages(request, changes.get(i));
+        }
+        boolean isSent = redis.send(request) != null;
+        for (int i = 0; i < numbers.length; i++) {
+            endAttempt(changes.get(i), numbers[i], isSent);
         }
     }
 
@@ -208,12 +216,29 @@ public class RedisStore {
                         .arg(1)
                         .arg(invalidation.stampKey())
                         .arg(version(invalidation.message().version()))
-                        .arg(STAMP_TTL.toMillis())
-                        .arg(invalidation.channel())
-                        .arg(invalidation.message().write())
-                        .arg(invalidation.edgeChannel().orElse(""))
-                        .arg(invalidation.message().tag());
-        return redis.send(request) != null;
+                        .arg(STAMP_TTL.toMillis());
+        long number = addMessages(request, invalidation);
+        request.arg(invalidation.edgeChannel().orElse("")).arg(invalidation.message().tag());
+        boolean isSent = redis.send(request) != null;
+        endAttempt(invalidation, number, isSent);
+        return isSent;
+    }
+
+    /** Adds the channel, the numbered message and the plain one. Returns the number. */
+    private static long addMessages(Request request, InvalidationCommand change) {
+        String text = change.message().write();
+        long number = change.numbers().take();
+        request.arg(change.channel()).arg(change.numbers().label(number, text)).arg(text);
+        return number;
+    }
+
+    /** Queues a failed message for a retry, and withdraws its number, so that it is no gap. */
+    private void endAttempt(InvalidationCommand change, long number, boolean isSent) {
+        if (!isSent && unsent.add(change)) {
+            change.numbers().withdraw(number);
+        } else {
+            change.numbers().finish(number);
+        }
     }
 
     private static byte[] encode(long version, Optional<byte[]> value) {

@@ -27,15 +27,17 @@ final class UnsentInvalidations {
         latest.asMap().merge(sent.message().tag(), sent, InvalidationCommand::later);
     }
 
-    void add(InvalidationCommand unsent) {
+    /** Queues an invalidation. Returns false if it is dropped. */
+    boolean add(InvalidationCommand unsent) {
         String tag = unsent.message().tag();
-        if (byTag.size() >= MAX_UNSENT) {
+        if (byTag.size() >= MAX_UNSENT && !byTag.containsKey(tag)) {
             LOG.warnf(
                     "Dropped the invalidation of %s, because too many wait for Redis; old entries stay until they expire",
                     tag);
-            return;
+            return false;
         }
         byTag.merge(tag, unsent, InvalidationCommand::later);
+        return true;
     }
 
     void requeueRecent() {

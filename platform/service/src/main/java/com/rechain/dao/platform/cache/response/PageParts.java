@@ -53,7 +53,7 @@ public class PageParts {
     }
 
     private void mark(String readers, Instant validUntil, boolean mayLag, List<String> tags) {
-        if (isAsked() && !caches.hasServedStaleData()) {
+        if (isAsked() && !caches.hasServedStaleData() && !caches.isMissingInvalidations()) {
             Instant now = clock.instant();
             Instant latest = now.plus(AnnouncementLease.MAX_CACHE_AGE);
             Duration left = Duration.between(now, validUntil.isAfter(latest) ? latest : validUntil);

@@ -6,8 +6,11 @@ public interface AnnouncementListener {
     /** Applies one announcement, or ignores it. It may come twice. Must not block. */
     void onAnnouncement(String announcement);
 
-    /** Called after a gap in which announcements may have been missed. Must not block. */
+    /** Called after a lost announcement, and after each new subscription. Must not block. */
     default void onGap() {}
+
+    /** Called after each new subscription, which may be to another server. Must not block. */
+    default void onSubscribed() {}
 
     /** Called once a second, on a thread that may block for a moment. */
     default void everySecond() {}

@@ -4,7 +4,10 @@ import com.rechain.dao.platform.id.Ids;
 import com.rechain.dao.platform.lease.AnnouncementChannels;
 import com.rechain.dao.platform.lease.AnnouncementLease;
 import com.rechain.dao.platform.lease.Audience;
+import com.rechain.dao.platform.lease.ChannelReader;
+import com.rechain.dao.platform.lease.SentNumbers;
 import com.rechain.dao.platform.storage.redis.BestEffortRedis;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
@@ -36,6 +39,7 @@ public class Announcements {
     private static final long BEAT_EVERY_MILLIS = AnnouncementLease.LENGTH.toMillis() / 2;
 
     private final String instance = Ids.next().toString();
+    private final SentNumbers numbers = new SentNumbers(instance);
     private final List<AnnouncementListener> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
@@ -59,6 +63,8 @@ public class Announcements {
         lease = new AnnouncementLease(service, System::nanoTime, clock);
         receipts = new AnnouncementAcks(lease);
         metrics.gauge("dao.announcements.lease", lease, own -> own.holds() ? 1 : 0);
+        FunctionCounter.builder("dao.announcements.gaps", lease, AnnouncementLease::gaps)
+                .register(metrics);
     }
 
     /** Runs after the listeners are created, so that none of them misses a message. */
@@ -71,7 +77,8 @@ public class Announcements {
         Subscription subscription = current;
         if (subscription != null) {
             subscription.end();
-            bestEffort.send(publishCommand(AnnouncementChannels.PLATFORM, "bye " + instance));
+            bestEffort.send(
+                    publishCommand(AnnouncementChannels.PLATFORM, numbers.shutdownNotice()));
         }
     }
 
@@ -85,6 +92,11 @@ public class Announcements {
      */
     public String channel() {
         return AnnouncementChannels.ofService(service);
+    }
+
+    /** Numbers this instance's messages on {@link #channel}. */
+    public SentNumbers numbers() {
+        return numbers;
     }
 
     public boolean isReceiving() {
@@ -110,14 +122,18 @@ public class Announcements {
     public CompletableFuture<Boolean> announce(Audience audience, List<String> announcements) {
         announcements.forEach(this::apply);
         AnnouncementAcks.PendingAnnouncement awaited = receipts.expect(audience);
-        publish(
-                audience == Audience.PLATFORM ? AnnouncementChannels.PLATFORM : channel(),
-                "tell "
-                        + instance
-                        + " "
-                        + awaited.number()
-                        + " "
-                        + String.join("\n", announcements));
+        String head = "tell " + instance + " " + awaited.number() + " ";
+        String lines = String.join("\n", announcements);
+        if (audience == Audience.PLATFORM) {
+            publish(AnnouncementChannels.PLATFORM, head + lines);
+        } else {
+            long number = numbers.take();
+            // Redis may never answer, but the wait for acknowledgements always ends.
+            CompletableFuture.anyOf(
+                            publish(channel(), head + numbers.label(number, lines)),
+                            awaited.acknowledgedByAll())
+                    .whenComplete((_, _) -> numbers.finish(number));
+        }
         return awaited.acknowledgedByAll();
     }
 
@@ -151,6 +167,8 @@ public class Announcements {
     }
 
     private void sendHeartbeat() {
+        // The count is a message of its own, because older releases accept no more in a heartbeat.
+        send(publishCommand(channel(), numbers.nextCount()));
         send(
                 publishCommand(
                         AnnouncementChannels.PLATFORM,
@@ -158,21 +176,19 @@ public class Announcements {
     }
 
     /**
-     * Publishes directly while this instance holds the lease. The best-effort client pauses after
-     * one slow response, and would drop messages while other instances keep their leases.
+     * Publishes directly while messages are arriving. The best-effort client pauses after one slow
+     * response, and each message that it dropped would empty the caches of other instances.
      */
-    private void publish(String channel, String message) {
-        if (lease.holds()) {
-            send(publishCommand(channel, message));
-        } else {
-            bestEffort.sendLater(publishCommand(channel, message));
-        }
+    private CompletableFuture<?> publish(String channel, String message) {
+        Request request = publishCommand(channel, message);
+        return isReceiving() ? send(request) : bestEffort.sendLater(request);
     }
 
-    private void send(Request request) {
-        redis.send(request)
-                .subscribe()
-                .with(_ -> {}, e -> LOG.debugf("Failed to publish: %s", e.toString()));
+    private CompletableFuture<?> send(Request request) {
+        return redis.send(request)
+                .onFailure()
+                .invoke(e -> LOG.debugf("Failed to publish: %s", e.toString()))
+                .subscribeAsCompletionStage();
     }
 
     private static Request publishCommand(String channel, String message) {
@@ -185,10 +201,13 @@ public class Announcements {
 
     /** Handles messages of the form: kind, sender, number, payload. */
     private final class Messages implements Subscription.Listener {
+        private final ChannelReader reader = new ChannelReader(instance, lease);
+
         @Override
         public void subscribed() {
             lease.begin();
             listeners.forEach(AnnouncementListener::onGap);
+            listeners.forEach(AnnouncementListener::onSubscribed);
             sendHeartbeat();
         }
 
@@ -199,6 +218,10 @@ public class Announcements {
 
         @Override
         public void received(String message) {
+            reader.read(message).ifPresent(this::dispatch);
+        }
+
+        private void dispatch(String message) {
             String[] parts = message.split(" ", 4);
             switch (parts[0]) {
                 case "beat" -> onHeartbeat(parts[1], Long.parseLong(parts[2]), parts[3]);
@@ -211,10 +234,10 @@ public class Announcements {
         }
 
         private void onHeartbeat(String sender, long sentAt, String itsService) {
-            if (sender.equals(instance)) {
-                lease.renew(sentAt);
-            } else {
+            if (!sender.equals(instance)) {
                 lease.recordHeartbeat(sender, itsService);
+            } else if (!lease.renew(sentAt)) {
+                listeners.forEach(AnnouncementListener::onGap);
             }
         }
 
