@@ -1,12 +1,14 @@
 package com.rechain.dao.perf.chaos;
 
-import com.rechain.dao.devstack.client.SignedIn;
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.launch.LaunchException;
 import com.rechain.dao.perf.check.reconcile.EventLog;
 import com.rechain.dao.perf.cli.CommandLines;
 import com.rechain.dao.perf.cli.PerfCommand;
 import com.rechain.dao.perf.cli.UsageException;
-import com.rechain.dao.perf.platform.LoadTestSpace;
+import com.rechain.dao.perf.platform.TemporaryFolder;
 import com.rechain.dao.perf.text.Table;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +24,6 @@ import picocli.CommandLine.ParseResult;
         name = "./dao chaos",
         description = "Lets people vote while faults hit a platform of its own.")
 public final class ChaosCommand implements PerfCommand {
-    private static final int VOTERS = 40;
     private static final int MAX_SECONDS = 3_600;
     private static final int MAX_RATE = 2_000;
 
@@ -49,12 +50,12 @@ public final class ChaosCommand implements PerfCommand {
     @Option(
             names = "--rate",
             paramLabel = "<n>",
-            description = "The most ballots in a second. By default 50.")
+            description = "The most ballots in a second, on all votes together. By default 50.")
     private int rate = 50;
 
     @Option(
             names = "--plant-loss",
-            description = "Deletes an acknowledged ballot, so the run must fail.")
+            description = "Deletes an acknowledged ballot of each vote, so the run must fail.")
     private boolean plantsLoss;
 
     public static void main(String[] arguments) throws Exception {
@@ -84,29 +85,33 @@ public final class ChaosCommand implements PerfCommand {
                     "disk-full mounts a small disk, which needs root. Name the other faults with --fault.");
         }
         System.out.printf("Seed %d. Starting a platform.%n", seed);
-        try (ChaosTestbed testbed = ChaosTestbed.start(root)) {
+        try (TemporaryFolder folder = new TemporaryFolder(Files.createTempDirectory("dao-chain"));
+                Anvil anvil = startChain(folder.path());
+                ChaosTestbed testbed = ChaosTestbed.start(root, anvil)) {
             EventLog events = EventLog.fromNow(testbed.platform().kafka());
             List<ChaosRound> rounds = runRounds(testbed);
             System.out.println("Waiting for the results.");
-            ChaosAudit audit = new ChaosAudit(testbed, events, plantsLoss);
-            List<ChaosAudit.Verdict> verdicts = new ArrayList<>();
-            for (ChaosRound round : rounds) {
-                verdicts.add(audit.check(round));
-            }
-            return report(verdicts);
+            return report(new ChaosAudit(testbed, events, plantsLoss).check(rounds));
+        }
+    }
+
+    private static Anvil startChain(Path folder) {
+        try {
+            return Anvil.start(folder);
+        } catch (LaunchException e) {
+            throw new UsageException(
+                    "Nothing was tested: the token vote needs the local chain (anvil), which cannot start on this machine. "
+                            + e.sentence());
         }
     }
 
     private List<ChaosRound> runRounds(ChaosTestbed testbed) throws Exception {
-        LoadTestSpace space =
-                LoadTestSpace.create(
-                        testbed.platform().anonymous().withAttempts(30), "chaos", "Chaos");
-        List<SignedIn> members = space.registerMembers(VOTERS);
+        ChaosSpaces spaces = ChaosSpaces.create(testbed);
         ChaosRound.Plan plan = new ChaosRound.Plan(seed, Duration.ofSeconds(seconds), rate);
         List<ChaosRound> rounds = new ArrayList<>();
         for (Fault fault : faults()) {
             System.out.printf("Injecting %s.%n", fault);
-            rounds.add(ChaosRound.run(fault, plan, testbed, space, members));
+            rounds.add(ChaosRound.run(fault, plan, testbed, spaces));
         }
         return rounds;
     }
@@ -115,6 +120,7 @@ public final class ChaosCommand implements PerfCommand {
         Table table =
                 new Table(
                         "fault",
+                        "vote",
                         "operations",
                         "acknowledged",
                         "lost",
@@ -127,7 +133,10 @@ public final class ChaosCommand implements PerfCommand {
                 verdicts.stream()
                         .flatMap(one ->
                                 one.problems().stream()
-                                        .map(problem -> one.round().fault() + ": " + problem))
+                                        .map(problem ->
+                                                "%s, %s vote: %s"
+                                                        .formatted(
+                                                                one.fault(), one.kind(), problem)))
                         .toList();
         problems.forEach(System.out::println);
         System.out.println(

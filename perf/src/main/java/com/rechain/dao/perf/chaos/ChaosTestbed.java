@@ -2,6 +2,8 @@ package com.rechain.dao.perf.chaos;
 
 import com.rechain.dao.devstack.backing.BackingServer;
 import com.rechain.dao.devstack.backing.Database;
+import com.rechain.dao.devstack.chain.Anvil;
+import com.rechain.dao.devstack.chain.LocalChain;
 import com.rechain.dao.devstack.fleet.FleetSettings;
 import com.rechain.dao.devstack.port.TcpProxy;
 import com.rechain.dao.perf.platform.Sql;
@@ -12,21 +14,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A platform with two instances of voting-service, whose services reach the primary through a
- * proxy.
+ * A platform with a local chain and two instances of voting-service, whose services reach the
+ * primary through a proxy.
  */
 final class ChaosTestbed implements AutoCloseable {
     private final TemporaryPlatform platform;
     private final TcpProxy toPrimary;
+    private final LocalChain chain;
     private Database primary;
 
-    private ChaosTestbed(TemporaryPlatform platform, TcpProxy toPrimary) {
+    private ChaosTestbed(TemporaryPlatform platform, TcpProxy toPrimary, LocalChain chain) {
+        this.chain = chain;
         this.platform = platform;
         this.toPrimary = toPrimary;
         this.primary = platform.backing().primary();
     }
 
-    static ChaosTestbed start(Path root) throws IOException {
+    static ChaosTestbed start(Path root, Anvil anvil) throws IOException {
         TcpProxy proxy = TcpProxy.to(0, Duration.ZERO);
         return new ChaosTestbed(
                 TemporaryPlatform.start(
@@ -34,9 +38,10 @@ final class ChaosTestbed implements AutoCloseable {
                         "chaos",
                         (usual, backing) -> {
                             proxy.redirect(backing.primary().server().port());
-                            return settings(usual, backing.primary(), proxy);
+                            return settings(usual.withChain(anvil), backing.primary(), proxy);
                         }),
-                proxy);
+                proxy,
+                anvil.chain());
     }
 
     private static FleetSettings settings(FleetSettings usual, Database primary, TcpProxy proxy) {
@@ -63,6 +68,15 @@ final class ChaosTestbed implements AutoCloseable {
 
     TemporaryPlatform platform() {
         return platform;
+    }
+
+    LocalChain chain() {
+        return chain;
+    }
+
+    /** The public URL of a page. */
+    String url(String path) {
+        return platform.gateway().resolve(path).toString();
     }
 
     /** The current primary, which changes after a failover. */

@@ -4,7 +4,8 @@
  * {@code RemotePlatform} runs elsewhere.
  *
  * <p>{@link PlatformDatabases} connects to the databases with the services' accounts. {@link
- * LoadTestSpace} creates members and proposals through the public API.
+ * LoadTestSpace} creates members and proposals through the public API, and {@link BallotSigner}
+ * signs the ballots of token votes.
  */
 @NullMarked
 package com.rechain.dao.perf.platform;

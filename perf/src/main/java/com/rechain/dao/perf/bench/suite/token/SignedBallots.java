@@ -1,9 +1,9 @@
 package com.rechain.dao.perf.bench.suite.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.rechain.dao.devstack.chain.Signer;
 import com.rechain.dao.devstack.client.ApiClient;
 import com.rechain.dao.perf.load.PlannedRequest;
+import com.rechain.dao.perf.platform.BallotSigner;
 import com.rechain.dao.perf.platform.LoadTestSpace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Signs ballots before a load starts, in the same order as ordinary ballots: each token holder
@@ -28,10 +27,7 @@ final class SignedBallots {
     private final ApiClient anonymous;
     private final List<Signer> holders;
 
-    /**
-     * @param typedData the EIP-712 data to sign, one per option
-     */
-    private record Vote(String path, List<JsonNode> typedData) {}
+    private record Vote(String path, BallotSigner signer) {}
 
     private record Ballot(Vote vote, int holder, int revision) {}
 
@@ -60,31 +56,14 @@ final class SignedBallots {
 
     private void add(UUID proposal) {
         String path = "/api/v1/proposals/" + proposal + "/ballot";
-        Vote vote =
-                new Vote(path, Stream.of(1, 2, 3).map(choice -> typedData(path, choice)).toList());
+        Vote vote = new Vote(path, BallotSigner.of(anonymous, proposal, holders.getFirst()));
         IntStream.range(0, holders.size()).forEach(n -> unsigned.add(new Ballot(vote, n, 1)));
-    }
-
-    private JsonNode typedData(String path, int choice) {
-        Map<String, Object> ballot =
-                Map.of("voter", holders.getFirst().address(), "choice", choice);
-        return anonymous.post(path + "/typed-data", ballot).orFail().json().path("typedData");
     }
 
     private PlannedRequest sign(Ballot ballot) {
         Signer holder = holders.get(ballot.holder());
         int option = (ballot.holder() + ballot.revision()) % 3;
-        JsonNode typed = ballot.vote().typedData().get(option).deepCopy();
-        typed.withObject("/message")
-                .put("voter", holder.address())
-                .put("revision", ballot.revision());
-        String body =
-                "{\"voter\":\"%s\",\"choice\":%d,\"revision\":%d,\"signature\":\"%s\"}"
-                        .formatted(
-                                holder.address(),
-                                option + 1,
-                                ballot.revision(),
-                                holder.signTypedData(typed));
+        String body = ballot.vote().signer().sign(holder, option + 1, ballot.revision(), "");
         Ballot change = new Ballot(ballot.vote(), ballot.holder(), ballot.revision() + 1);
         return new PlannedRequest("PUT", ballot.vote().path(), HEADERS, body)
                 .andThen(response -> unsigned.add(response.status() / 100 == 2 ? change : ballot));
