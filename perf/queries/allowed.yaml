@@ -8,9 +8,6 @@
 - statement: FROM ballot FORCE INDEX (ix_ballot_voter_cast_at) STRAIGHT_JOIN box
   finding: 16 partitions of ballot
   because: The start page has the newest ballots of a voter, which are spread over all partitions in the same way.
-- statement: ") page JOIN proposal p ON p.id = page.id"
-  finding: filesort at <derived2>
-  because: Only sorts one page of at most a hundred rows, after reading their columns.
 - statement: "FROM proposal p JOIN proposal_label l ON"
   finding: filesort at proposal
   because: This statement is for labels with more than a thousand proposals. The check uses a rare label, for which the planner reads its proposals and sorts them.
@@ -36,7 +33,7 @@
   finding: filesort at proposal_signature
   because: Sorts the signatures of one draft, usually a few dozen.
 - statement: "FROM ballot JOIN ballot_revision revision ON"
-  finding: 16 partitions of revision
+  finding: 16 partitions of ballot_revision
   because: Each row needs only the partition of its proposal; the plan lists all possible partitions.
 - statement: "SELECT delegate_id, COUNT(*) AS delegators"
   finding: full scan of
@@ -74,3 +71,123 @@
 - statement: ORDER BY ballot.weight DESC
   finding: filesort at ballot
   because: Sorts the ballots of one token vote when a reader opens their list. An index by weight would slow down every ballot.
+- statement: "FROM log_queue WHERE queued_at <"
+  finding: full scan of log_queue
+  because: Stops at the first row that has waited a second, so it reads at most the rows of one second.
+- statement: "FROM outbox ORDER BY sequence LIMIT"
+  finding: filesort at outbox
+  because: MySQL sorts the outbox while it is nearly empty. There is an index in this order for a backlog.
+- statement: "FROM log_key WHERE lane = 0"
+  finding: filesort at log_key
+  because: Sorts the few keys that have signed the log.
+- statement: "INSERT IGNORE INTO known_space_name"
+  finding: full scan of known_space_name
+  because: MySQL shows the target of an insert as a scan; it is not read.
+- statement: "LEFT JOIN electorate_entry entry ON entry.proposal_id = box.proposal_id AND entry.voter_id = ?"
+  finding: 16 partitions of
+  because: Each row needs only the partition of its proposal; the plan lists all possible partitions.
+- statement: "FROM electorate_entry entry FORCE INDEX (PRIMARY) LEFT JOIN ballot FORCE INDEX (PRIMARY)"
+  finding: 16 partitions of ballot
+  because: Each row needs only the partition of its proposal; the plan lists all possible partitions.
+- statement: "FROM ballot STRAIGHT_JOIN box ON"
+  finding: 16 partitions of ballot
+  because: The ballots of a voter are spread over all partitions. Each returns the first rows of a page from its index by voter.
+- statement: "AND ballot.weight <= ? AND (ballot.weight < ?"
+  finding: full scan of ballot
+  because: Needs all ballots of the vote. If they fill most of their partition, a scan of that partition is the fastest plan.
+- statement: "WHERE state IN ('CLOSED', 'CANCELED') AND NOT rehearsal AND space_id = ?"
+  finding: filesort at box
+  because: Sorts the votes of one space in the period of an audit, from two ranges of an index.
+- statement: "FROM box WHERE state = 'OPEN' ORDER BY ends_at LIMIT"
+  finding: filesort at box
+  because: MySQL sorts the open votes while they are fewer than the limit, when it needs all of them anyway.
+- statement: "FROM electorate_flow WHERE proposal_id = ? AND"
+  finding: filesort at electorate_flow
+  because: MySQL sorts the flows of a vote that has very few, as the seeded ones do. There is an index in each order.
+- statement: "WHERE space_id = ? AND status IN ('SIGNING', 'PUBLISHED') ORDER BY number"
+  finding: filesort at proposal
+  because: Sorts the undecided proposals of one space, whose number is limited.
+- statement: "SELECT id FROM proposal WHERE author_id = ? AND id > ?"
+  finding: filesort at
+  because: Sorts the proposals of one author, for the download of that person's data.
+- statement: ") page JOIN proposal p ON p.id = page.id"
+  finding: filesort at <derived
+  because: Only sorts the rows of one page, or merges two pages.
+- statement: "FROM proposal_sort_history past"
+  finding: filesort at proposal_sort_history
+  because: Sorts the proposals whose sort key has changed since the reader got the first page.
+- statement: "FROM proposal p JOIN proposal_label l ON"
+  finding: full scan of index ix_proposal_listed_at
+  because: This statement is for labels with more than a thousand proposals, and stops after a page. The check uses a label that none has.
+- statement: "WHERE p.author_id = ? AND p.status = ?"
+  finding: filesort at proposal
+  because: Sorts the drafts of one author by their end.
+- statement: "WHERE mail_id IN (?+) ORDER BY created_at"
+  finding: filesort at notification
+  because: Sorts the notifications of the mails that are being written.
+- statement: ") AS page LEFT JOIN space ON"
+  finding: filesort at <derived
+  because: Only sorts one page again, after adding the names of spaces and proposals.
+- statement: "ORDER BY balance DESC, holder_id LIMIT"
+  finding: filesort at token_holding
+  because: The largest holders are found range by range, once for each reading and rule, and then kept in memory.
+- statement: "AND token_contract = ? ORDER BY id DESC"
+  finding: filesort at space
+  because: Sorts the few spaces of one token.
+- statement: "WHERE a.wallet_address = ? ORDER BY"
+  finding: filesort at account
+  because: Sorts the accounts of one address, at most one for each chain.
+- statement: "SELECT DISTINCT space_id FROM invitation WHERE state = 'PENDING'"
+  finding: full scan of index
+  because: Finds all spaces with pending invitations, every six hours. It reads only the index.
+- statement: "AND i.mail_state IN ('DELAYED'"
+  finding: filesort at invitation
+  because: Sorts the invitations of one space whose mail has not arrived.
+- statement: "AND i.state = 'PENDING' AND i.expires_at <= ? ORDER BY"
+  finding: filesort at invitation
+  because: If few invitations of the space have expired, the planner reads and sorts them.
+- statement: "(i.account_id = ? OR i.mailbox = ?) AND i.id < ?"
+  finding: filesort at invitation
+  because: Sorts the invitations of one person, from two indexes.
+- statement: "WHERE space_id = ? AND answered_by = ? AND state IN"
+  finding: filesort at invitation
+  because: Sorts the invitations that one person has answered in one space.
+- statement: "AND i.answered_at > ? AND m.state = 'ACTIVE' ORDER BY"
+  finding: filesort at invitation
+  because: Needs all invitations that were accepted since a vote began, and sorts them once.
+- statement: "AND (state <> 'REVOKED' OR end_reason = 'REPLACED') ORDER BY id DESC"
+  finding: filesort at invitation
+  because: Needs all open invitations of the space, and sorts them once.
+- statement: "WHERE account_id = ? AND id > ? ORDER BY id LIMIT 500"
+  finding: filesort at
+  because: Sorts the few rows of one person, for the download of that person's data.
+- statement: "WHERE m.account_id = ? AND m.space_id > ? ORDER BY m.space_id LIMIT 500"
+  finding: filesort at membership
+  because: Sorts the memberships of one person, for the download of that person's data.
+- statement: "WHERE (space_id, person_id) > (?+) ORDER BY"
+  finding: filesort at
+  because: Sorts the register entries of one person, for the download of that person's data.
+- statement: "FROM account WHERE successor_id = ?"
+  finding: filesort at account
+  because: Sorts the few members without an address whose membership one person has taken over.
+- statement: "FROM program_token WHERE account_id = ? AND revoked_at IS NULL"
+  finding: filesort at program_token
+  because: Sorts the valid tokens of one person, whose number is limited.
+- statement: "ORDER BY c.effective_at DESC LIMIT 1"
+  finding: filesort at weight_checkpoint
+  because: MySQL sorts the few checkpoints of one member in a correlated subquery, after finding them by the primary key.
+- statement: "ORDER BY s.effective_at DESC LIMIT 1"
+  finding: filesort at weight_scale
+  because: MySQL sorts the few scales of one space in a correlated subquery, after finding them by the primary key.
+- statement: "ORDER BY scale.effective_at DESC LIMIT 1"
+  finding: filesort at roster
+  because: MariaDB sorts the few scales of one space.
+- statement: "ORDER BY settings.version DESC LIMIT 1"
+  finding: filesort at space
+  because: MariaDB sorts the versions of one space's settings.
+- statement: "p.space_id = ? AND p.status <> ? AND p.status = 'PUBLISHED' AND p.outcome IS NULL AND p.ends_at > ?"
+  finding: filesort at proposal
+  because: If a space has few undecided proposals, MySQL reads and sorts them. Their number is limited.
+- statement: "p.space_id = ? AND p.author_id <> ? AND p.status <> ? AND p.status = 'PUBLISHED' AND p.outcome IS NULL AND p.ends_at > ?"
+  finding: filesort at proposal
+  because: If a space has few undecided proposals, MySQL reads and sorts them. Their number is limited.

@@ -29,6 +29,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -45,12 +46,39 @@ class SeedIT {
     private static final SeedSize SIZE =
             new SeedSize(USERS, 240, 4_000, 200, 7, Instant.now().truncatedTo(ChronoUnit.DAYS));
 
+    private static final String PAGES =
+            """
+            meetings/{canceled}
+            meetings/{canceled}/floor
+            meetings/{meeting}
+            meetings/{meeting}/calendar
+            meetings/{meeting}/floor
+            meetings/{meeting}/floor/desk
+            meetings/{meeting}/notice-delivery
+            notifications
+            proposals/moderation-log?spaceId={space}
+            proposals/muted-members?spaceId={space}
+            proposals/reports?spaceId={space}
+            proposals/{proposal}
+            proposals/{proposal}/comments
+            proposals/{proposal}/execution
+            spaces/{space}/auditor-links
+            spaces/{space}/bans
+            spaces/{space}/changes
+            spaces/{space}/invitations
+            spaces/{space}/join-requests
+            spaces/{space}/settings
+            spaces/{space}/trustees
+            spaces/{space}/webhooks
+            users/me/data
+            """;
+
     private static PlatformDatabases target;
 
     @BeforeAll
     static void seed() throws Exception {
         target = new PlatformDatabases(Suite.get().backing(), Platform.url());
-        new Seeding(target, System.out).seed(SIZE);
+        new Seeding(target, System.out).seedAllTables(SIZE);
     }
 
     @Test
@@ -144,6 +172,43 @@ class SeedIT {
         String id = closed.json().at("/items/0/id").asText();
         Reply result = Platform.anyone().get("/api/v1/proposals/" + id + "/result").orFail();
         assertThat(result.text("outcome")).isEqualTo("SUCCEEDED");
+    }
+
+    @Test
+    void theServicesCanReadTheRowsOfTemplates() {
+        SignedIn owner =
+                SignedIn.signIn(Platform.anyone(), "seed-0000000@seed.example", Seeding.PASSWORD);
+        Map<String, String> ids = new HashMap<>();
+        ids.put("{space}", spaceOfAll());
+        ids.put("{proposal}", largest());
+        JsonNode meetings =
+                owner.api().get("/api/v1/meetings?spaceId=" + spaceOfAll()).orFail().json();
+        assertThat(meetings.path("items").findValuesAsText("state"))
+                .containsExactly("CANCELED", "CANCELED", "NOTICED");
+        ids.put("{canceled}", meetings.at("/items/0/id").asText());
+        ids.put("{meeting}", meetings.at("/items/2/id").asText());
+
+        assertThat(PAGES.lines())
+                .allSatisfy(page -> {
+                    String path = page;
+                    for (Map.Entry<String, String> id : ids.entrySet()) {
+                        path = path.replace(id.getKey(), id.getValue());
+                    }
+                    owner.api().get("/api/v1/" + path).orFail();
+                });
+    }
+
+    @Test
+    void theSequencerLogsTheSeededRecords() {
+        String logged =
+                """
+                SELECT COUNT(*) FROM log_record r JOIN log_entry e USING (proposal_id, record_hash)
+                WHERE r.document LIKE '{"salt":%'\
+                """;
+
+        Waiting.until(
+                () -> target.sql(Schema.VOTING).queryLong(logged),
+                count -> count == SIZE.proposals() / 10);
     }
 
     @Test

@@ -9,15 +9,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses parameters that match stored rows. A parameter that is compared with an id or another
  * indexed column gets a stored value. Columns with the same name get the same value, from the
- * largest table that has it. Other parameters keep the value from the test.
+ * largest table that has it. The expiry of old rows gets an old time, because it runs often and
+ * finds few. Other times are now, and other parameters keep the value from the test.
  */
 record ParameterBinder(SchemaSamples samples) {
     private static final String SEARCHED = "+treasury*";
+
+    /** The statements that delete expired rows, or find the end of the next batch of them. */
+    private static final Pattern EXPIRY =
+            Pattern.compile(
+                    "(DELETE|SELECT \\w+) .*FROM \\w+ WHERE \\w+ <=? \\?( LIMIT \\d+| ORDER BY .* OFFSET \\d+)?");
 
     List<@Nullable Object> values(RecordedStatement statement) {
         Map<String, String> tables = Placeholders.tables(statement.sql());
@@ -26,7 +33,12 @@ record ParameterBinder(SchemaSamples samples) {
         for (int i = 0; i < compared.size(); i++) {
             String recorded =
                     i < statement.parameters().size() ? statement.parameters().get(i) : "null";
-            values.add(value(compared.get(i), recorded, tables));
+            boolean isCutoff =
+                    recorded.startsWith("time") && EXPIRY.matcher(statement.shape()).matches();
+            values.add(
+                    isCutoff
+                            ? LocalDateTime.now(ZoneOffset.UTC).minusYears(1)
+                            : value(compared.get(i), recorded, tables));
         }
         return values;
     }

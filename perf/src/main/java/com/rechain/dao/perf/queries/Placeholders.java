@@ -20,7 +20,8 @@ final class Placeholders {
             Pattern.compile("AGAINST\\s*\\(\\s*$", Pattern.CASE_INSENSITIVE);
     private static final Pattern TABLE =
             Pattern.compile(
-                    "\\b(?:FROM|JOIN|UPDATE|INTO)\\s+(\\w+)(?:\\s+(?:AS\\s+)?(\\w+))?",
+                    // The alias is only looked at, because that word may be the next JOIN.
+                    "\\b(?:FROM|JOIN|STRAIGHT_JOIN|UPDATE|INTO)\\s+(\\w++)(?!\\.)(?=\\s+(?:AS\\s+)?(\\w+)|)",
                     Pattern.CASE_INSENSITIVE);
     private static final Set<String> NO_ALIASES =
             Set.of(

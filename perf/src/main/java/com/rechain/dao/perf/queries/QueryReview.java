@@ -19,11 +19,13 @@ public final class QueryReview {
 
     private final StatementCatalogue catalogue;
     private final AllowedPlans allowed;
+    private final SmallTables small;
     private final PrintStream out;
     private int problems;
 
-    QueryReview(StatementCatalogue catalogue, AllowedPlans allowed, PrintStream out) {
-        this.catalogue = catalogue;
+    QueryReview(SmallTables small, AllowedPlans allowed, PrintStream out) {
+        this.catalogue = small.catalogue();
+        this.small = small;
         this.allowed = allowed;
         this.out = out;
     }
@@ -31,7 +33,7 @@ public final class QueryReview {
     /** Uses the statements and exemptions that are committed in the repository at {@code root}. */
     public static QueryReview in(Path root, PrintStream out) {
         return new QueryReview(
-                StatementCatalogue.in(root),
+                SmallTables.in(root),
                 AllowedPlans.read(root.resolve("perf/queries/allowed.yaml")),
                 out);
     }
@@ -51,7 +53,7 @@ public final class QueryReview {
         out.println(
                 problems == 0
                         ? "All plans are fine."
-                        : "%d plans have problems.".formatted(problems));
+                        : "%d plans or tables have problems.".formatted(problems));
         return problems == 0;
     }
 
@@ -75,6 +77,10 @@ public final class QueryReview {
                 problems++;
                 out.printf("FAILED   %s%n         %s%n", statement.title(), e.getMessage());
             }
+        }
+        for (String table : small.withoutReason(schema, samples.sizes())) {
+            problems++;
+            out.printf("SMALL    %s has too few rows for a check of its plans%n", table);
         }
         printUnusedIndexes(samples, used);
     }

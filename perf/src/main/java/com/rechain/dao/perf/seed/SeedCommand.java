@@ -53,7 +53,7 @@ public final class SeedCommand implements PerfCommand {
     public int run(Path root) throws SQLException, InterruptedException {
         SeedSize size = size(Clock.systemUTC());
         PlatformDatabases target = PlatformDatabases.running(root);
-        new Seeding(target, System.out).seed(size);
+        new Seeding(target, System.out).seedAllTables(size);
         return new DataChecks(target, System.out).run() ? 0 : 1;
     }
 

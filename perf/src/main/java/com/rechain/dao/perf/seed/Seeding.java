@@ -10,6 +10,7 @@ import com.rechain.dao.perf.seed.layout.SeedSize;
 import com.rechain.dao.perf.seed.layout.SeededOutcomes;
 import com.rechain.dao.perf.seed.rows.Inserts;
 import com.rechain.dao.perf.seed.rows.ProposalRows;
+import com.rechain.dao.perf.seed.rows.TemplateRows;
 import com.rechain.dao.perf.seed.rows.UserRows;
 import com.rechain.dao.perf.seed.rows.VotingRows;
 import com.rechain.dao.services.Schema;
@@ -50,10 +51,20 @@ public final class Seeding {
     }
 
     /**
-     * Seeds the platform and waits for the replica. Returns a checksum of all rows except the
-     * password hash.
+     * Seeds accounts, spaces, proposals and votes, and waits for the replica. Returns a checksum of
+     * all rows except the password hash.
      */
     public long seed(SeedSize size) throws SQLException, InterruptedException {
+        return seed(size, List.of());
+    }
+
+    /** Like {@link #seed(SeedSize)}, and fills the other tables too, for the check of plans. */
+    public long seedAllTables(SeedSize size) throws SQLException, InterruptedException {
+        return seed(size, List.of(Schema.values()));
+    }
+
+    private long seed(SeedSize size, List<Schema> withTemplates)
+            throws SQLException, InterruptedException {
         SeedLayout layout = new SeedLayout(size);
         requireNotSeeded();
         long started = System.nanoTime();
@@ -62,7 +73,10 @@ public final class Seeding {
         try (ExecutorService executor = Executors.newFixedThreadPool(2)) {
             Future<Long> voting = executor.submit(() -> writeVoting(layout));
             Future<Long> others =
-                    executor.submit(() -> writeUsers(layout, secret) * 31 + writeProposals(layout));
+                    executor.submit(() ->
+                            writeUsers(layout, secret) * 31
+                                    + writeProposals(layout)
+                                    + writeTemplates(layout, withTemplates));
             printProgressUntilDone(voting, others, started);
             checksum = voting.get() * 961 + others.get();
         } catch (ExecutionException e) {
@@ -99,6 +113,17 @@ public final class Seeding {
             new ProposalRows(layout, inserts, new SeededOutcomes(layout)).write();
             return inserts.checksum();
         }
+    }
+
+    private long writeTemplates(SeedLayout layout, List<Schema> schemas) throws SQLException {
+        long checksum = 0;
+        for (Schema schema : schemas) {
+            try (Inserts inserts = Inserts.into(target, schema, rows)) {
+                new TemplateRows(layout, inserts).write(schema);
+                checksum = checksum * 31 + inserts.checksum();
+            }
+        }
+        return checksum;
     }
 
     private void requireNotSeeded() {

@@ -6,6 +6,9 @@
  * that event consumers would create, so no events are sent. Hashes and tallies come from the module
  * {@code tally}, which the services use too; {@link com.rechain.dao.perf.check.DataChecks} verifies
  * the result.
+ *
+ * <p>All other tables only need volume, so that their query plans can be checked. {@link
+ * com.rechain.dao.perf.seed.rows.TemplateRows} fills them from one insert each.
  */
 @NullMarked
 package com.rechain.dao.perf.seed;

@@ -34,6 +34,14 @@ class PlaceholdersTest {
     }
 
     @Test
+    void tablesAreFoundAfterEveryKindOfJoin() {
+        String sql = "SELECT STRAIGHT_JOIN b.id FROM box JOIN ballot b ON 1 STRAIGHT_JOIN sheet s";
+
+        assertThat(Placeholders.tables(sql))
+                .isEqualTo(java.util.Map.of("box", "box", "b", "ballot", "s", "sheet"));
+    }
+
+    @Test
     void tablesAreFoundByNameAndAlias() {
         assertThat(
                         Placeholders.tables(

@@ -11,8 +11,10 @@ import com.rechain.dao.perf.seed.layout.SeededProposal.Stage;
 import com.rechain.dao.perf.seed.layout.Turnout;
 import com.rechain.dao.perf.seed.rows.ProposalRows;
 import com.rechain.dao.perf.seed.rows.RowSink;
+import com.rechain.dao.perf.seed.rows.TemplateRows;
 import com.rechain.dao.perf.seed.rows.UserRows;
 import com.rechain.dao.perf.seed.rows.VotingRows;
+import com.rechain.dao.services.Schema;
 import com.rechain.dao.tally.ballot.Tally;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -108,6 +110,9 @@ class LayoutTest {
         new ProposalRows(layout, sink, new SeededOutcomes(layout)).write();
         try (VotingRows voting = new VotingRows(layout, sink, new SeededOutcomes(layout))) {
             voting.write();
+        }
+        for (Schema schema : Schema.values()) {
+            new TemplateRows(layout, sink).write(schema);
         }
         return rows;
     }

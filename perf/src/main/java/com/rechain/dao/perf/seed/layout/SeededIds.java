@@ -26,7 +26,9 @@ public final class SeededIds {
         CREDENTIAL,
         SPACE,
         PROPOSAL,
-        COMMENT
+        COMMENT,
+        TEMPLATE_ROW,
+        TEMPLATE_VOTE
     }
 
     public UUID account(long number) {

@@ -31,9 +31,13 @@ final class RowWriter implements AutoCloseable {
     private boolean first = true;
 
     RowWriter(RowSink sink, String table, String columns) {
+        this(sink, "INSERT", table, columns);
+    }
+
+    RowWriter(RowSink sink, String verb, String table, String columns) {
         this.sink = sink;
         this.table = table;
-        head = "INSERT INTO " + table + " (" + columns + ") VALUES ";
+        head = verb + " INTO " + table + " (" + columns + ") VALUES ";
         sql.append(head);
     }
 
@@ -109,9 +113,9 @@ final class RowWriter implements AutoCloseable {
         return this;
     }
 
-    /** Writes a reference to an SQL session variable. */
-    RowWriter variable(String name) {
-        separate().append('@').append(name);
+    /** Writes SQL as it is: one expression, or several with commas between them. */
+    RowWriter expressions(String text) {
+        separate().append(text);
         return this;
     }
 

@@ -66,7 +66,7 @@ public record UserRows(SeedLayout layout, RowSink sink) {
                 accounts.text(email(i)).text(email(i)).time(created).nullValue().nullValue();
                 accounts.text("ACTIVE").time(created).time(created).number(0).end();
                 credentials.row().id(layout.ids().of(Kind.CREDENTIAL, i)).id(id);
-                credentials.text("PASSWORD").text("").text(id.toString()).variable("secret");
+                credentials.text("PASSWORD").text("").text(id.toString()).expressions("@secret");
                 credentials.time(created).time(created).number(0).end();
             }
         }
