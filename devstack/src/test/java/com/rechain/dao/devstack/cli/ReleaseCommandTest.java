@@ -23,6 +23,20 @@ class ReleaseCommandTest {
         run("mkdir server; tar -xzf 'the release/compose.tar.gz' -C server; server/docker/setup");
     }
 
+    /**
+     * The only test with the real Maven, whose libraries make a JDK 25 warn unless they are
+     * allowed.
+     */
+    @Test
+    void mavenAndItsJvmPrintNoWarning(@TempDir Path withoutStandIns) throws Exception {
+        String maven = "mvn -B -q -N -Pquick -f \"$SOURCES/pom.xml\" validate";
+
+        assertThat(Shell.run(withoutStandIns, maven)).doesNotContain("WARN");
+        assertThat(run("cat bin/mvn.calls").lines().filter(call -> call.contains(" -f ")))
+                .isNotEmpty()
+                .allMatch(call -> call.contains(" -q "));
+    }
+
     @Test
     void theFolderHasTheFilesThatItsPageListsAndTheirChecksums() throws Exception {
         String page = run("grep '^| `' the*/INSTALL.md | cut -d '|' -f 2");
