@@ -3,6 +3,7 @@
 {{- include "dao-service.validate.scaling" . }}
 {{- include "dao-service.validate.shutdown" . }}
 {{- include "dao-service.validate.backing" . }}
+{{- include "dao-service.validate.publicUrl" . }}
 {{- include "dao-service.validate.mail" . }}
 {{- include "dao-service.validate.oidc" . }}
 {{- include "dao-service.validate.chains" . }}
@@ -155,6 +156,14 @@
 {{- end }}
 {{- if and .issuer (not $.Values.global.publicUrl) }}
 {{- fail "global.publicUrl is missing: set the address where people reach the platform, for example https://dao.example.org. The provider sends them back there." }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "dao-service.validate.publicUrl" -}}
+{{- with .Values.global.publicUrl }}
+{{- if not (regexMatch "^https?://[^/?#@]+/?$" .) }}
+{{- fail "global.publicUrl must be like https://dao.example.org, without a path, query, fragment or user name. The platform works only at the root of a host: remove those parts, and give it a host name of its own, such as a subdomain." }}
 {{- end }}
 {{- end }}
 {{- end }}

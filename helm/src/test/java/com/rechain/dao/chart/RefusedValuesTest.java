@@ -301,7 +301,7 @@ class RefusedValuesTest {
                 "global: {kafka: {bootstrapServers: kafka}}",
                 "global: {redis: {mode: replicated}}",
                 "global: {smtp: {tls: sometimes}}",
-                "global: {publicUrl: 'https://dao.example.org/'}",
+                "global: {publicUrl: 'dao.example.org'}",
                 "global: {brand: {color: petrol}}",
                 "global: {brand: {configMap: Our Brand}}",
                 "user-service: {oidc: {issuer: 'http://login.example.org'}}",
@@ -316,6 +316,14 @@ class RefusedValuesTest {
     void valuesOutOfRangeAreRefused(String values) {
         assertThat(Chart.external().with(values).refusal())
                 .contains("values don't meet the specifications of the schema");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"example.org/dao", "example.org?a=b", "example.org#top", "ada@example.org"})
+    void aPublicUrlWithMoreThanAHostIsRefused(String rest) {
+        assertThat(Chart.external().with("global: {publicUrl: 'https://" + rest + "'}").refusal())
+                .contains("global.publicUrl must be like", "a host name of its own");
     }
 
     @Test
