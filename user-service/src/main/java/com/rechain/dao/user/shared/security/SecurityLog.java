@@ -9,7 +9,8 @@ import org.jboss.logging.Logger;
 /**
  * Logs account security events, one line each, under the category {@code
  * com.rechain.dao.user.security.SecurityLog}. No line contains a secret, an email address or
- * caller-supplied text, so callers cannot forge lines.
+ * caller-supplied text, so callers cannot forge lines. What people do every day, such as mistyping
+ * a password, is INFO; signs of an attack are warnings.
  */
 @ApplicationScoped
 public class SecurityLog {
@@ -25,7 +26,7 @@ public class SecurityLog {
     }
 
     public void signInFailed(EmailAddress who, String reason, String client) {
-        LOG.warnf(
+        LOG.infof(
                 "event=sign-in-failed reason=%s who=%s client=%s", reason, pseudonym(who), client);
     }
 
@@ -34,11 +35,11 @@ public class SecurityLog {
     }
 
     public void providerSignInFailed(String reason, String client) {
-        LOG.warnf("event=provider-sign-in-failed reason=%s client=%s", reason, client);
+        LOG.infof("event=provider-sign-in-failed reason=%s client=%s", reason, client);
     }
 
     public void walletSignInFailed(String reason, String client) {
-        LOG.warnf("event=wallet-sign-in-failed reason=%s client=%s", reason, client);
+        LOG.infof("event=wallet-sign-in-failed reason=%s client=%s", reason, client);
     }
 
     public void identityAdded(UUID account, UUID identity) {
@@ -62,11 +63,11 @@ public class SecurityLog {
     }
 
     public void passwordChangeRefused(UUID account) {
-        LOG.warnf("event=password-change-refused account=%s", account);
+        LOG.infof("event=password-change-refused account=%s", account);
     }
 
     public void passwordReset(UUID account) {
-        LOG.warnf("event=password-reset account=%s", account);
+        LOG.infof("event=password-reset account=%s", account);
     }
 
     public void addressConfirmed(UUID account) {
@@ -74,7 +75,7 @@ public class SecurityLog {
     }
 
     public void addressChanged(UUID account) {
-        LOG.warnf("event=address-changed account=%s", account);
+        LOG.infof("event=address-changed account=%s", account);
     }
 
     public void addressChangeUndone(UUID account) {
@@ -82,7 +83,7 @@ public class SecurityLog {
     }
 
     public void secondFactorsChanged(UUID account, String change) {
-        LOG.warnf("event=second-factors-changed account=%s change=%s", account, change);
+        LOG.infof("event=second-factors-changed account=%s change=%s", account, change);
     }
 
     public void secondFactorAsked(UUID account, String client) {
@@ -90,7 +91,7 @@ public class SecurityLog {
     }
 
     public void secondFactorRefused(UUID account, String client) {
-        LOG.warnf("event=second-factor-refused account=%s client=%s", account, client);
+        LOG.infof("event=second-factor-refused account=%s client=%s", account, client);
     }
 
     public void passkeyRefused(UUID account, UUID passkey, String reason) {
