@@ -31,8 +31,9 @@ services:
       - sh
       - -c
       - |
-        echo "$$DAO_PUBLIC_URL" | grep -qx 'https://[^/:]*' && exec caddy run --config /etc/caddy/Caddyfile
-        echo "DAO_PUBLIC_URL must be like https://vote.example.org, without a port or a slash at the end." >&2
+        export DAO_PUBLIC_URL="$${DAO_PUBLIC_URL%/}"
+        echo "$$DAO_PUBLIC_URL" | grep -qx 'https://[^/:?#@]*' && exec caddy run --config /etc/caddy/Caddyfile
+        echo "DAO_PUBLIC_URL must be like https://vote.example.org, without a port or a path: the proxy serves a whole host, at port 443." >&2
         exit 1
     # Only IPv4: Docker would hide all callers with IPv6 behind one address, and they would share its rate limits.
     ports: ["0.0.0.0:80:80", "0.0.0.0:443:443"]

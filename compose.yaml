@@ -218,6 +218,12 @@ x-migration: &migration
   DAO_WARM_UP_TIME: 0s
   DAO_DB_MIGRATE_AT_START: "true"
 
+# The services start after these and stop before them. They also run without Kafka and without the replica.
+x-servers: &servers
+  create-topics: {condition: service_completed_successfully, required: false}
+  mysql-replica: {condition: service_healthy, required: false}
+  redis: {condition: service_started}
+
 services:
   mysql-primary:
     image: mysql:9.7
@@ -229,7 +235,6 @@ services:
       - --gtid-mode=ON
       - --enforce-gtid-consistency=ON
       - --log-bin=binlog
-      - --log-bin-trust-function-creators=ON
       - --binlog-expire-logs-seconds=86400
       - --sync-binlog=1
       - --innodb-flush-log-at-trx-commit=1
@@ -240,7 +245,14 @@ services:
       - --loose-rpl-semi-sync-source-enabled=ON
       - --loose-rpl-semi-sync-source-timeout=1000
       - --loose-rpl-semi-sync-replica-enabled=ON
+      - --loose-rpl-semi-sync-source-wait-no-replica=OFF
       - --server-id=1
+      # A container may not do that, and MySQL would warn at every start.
+      - --loose-innodb-numa-interleave=OFF
+      # Warnings about what is intended here. While a new data folder is filled: the empty password (10453), the missing plugins
+      # (13501) and their options (67). Always: the server's own certificate (10068) and the image's folder for the pid file
+      # (11810). On the replica: the stored password (10897), and the recovery of the relay log (10533, 10539, 13504).
+      - &expected-warnings --log-error-suppression-list=10453,13501,67,10068,11810,10897,10533,10539,13504
     environment: &mysql-environment
       MYSQL_ROOT_PASSWORD: ${DAO_DB_ROOT_PASSWORD:?}
       MYSQL_INITDB_SKIP_TZINFO: "1"
@@ -284,6 +296,7 @@ services:
       - --gtid-mode=ON
       - --enforce-gtid-consistency=ON
       - --log-bin=binlog
+      - --relay-log=relay
       - --relay-log-recovery=ON
       - --replica-net-timeout=5
       - --innodb-flush-log-at-trx-commit=2
@@ -293,6 +306,8 @@ services:
       - --plugin-load-add=semisync_replica.so
       - --loose-rpl-semi-sync-replica-enabled=ON
       - --server-id=2
+      - --loose-innodb-numa-interleave=OFF
+      - *expected-warnings
     environment: *mysql-environment
     volumes:
       - replica:/var/lib/mysql
@@ -335,17 +350,34 @@ services:
       KAFKA_HEAP_OPTS: -Xms128m -Xmx384m
     volumes: ["kafka:/var/lib/kafka/data"]
 
-  migrate-users: &migrate
+  # Ends "up" at once if DAO_PUBLIC_URL has a path. "docker compose logs check-public-url" says why.
+  check-public-url: &task
     <<: *service
     image: rechain-dao/user-service:${DAO_VERSION:-dev}
     healthcheck: {disable: true}
     deploy: {replicas: 1}
     restart: "no"
+    command: [check-public-url]
+    environment:
+      DAO_PUBLIC_URL: ${DAO_PUBLIC_URL:-http://localhost:8080}
+
+  # Waits for Kafka, so that the services find it and their topics.
+  create-topics:
+    <<: *task
+    command: [create-topics, user-events, proposal-events, voting-events, media-events]
+    environment: {DAO_KAFKA_BOOTSTRAP: "kafka:9092"}
+    depends_on:
+      kafka: {condition: service_started}
+
+  migrate-users: &migrate
+    <<: *task
+    command: []
     environment:
       <<: [*migration, *users, *backed]
       DAO_DB_OWNER_USERNAME: users_owner
       DAO_DB_OWNER_PASSWORD: ${DAO_DB_USERS_OWNER_PASSWORD}
     depends_on:
+      check-public-url: {condition: service_completed_successfully}
       mysql-primary: {condition: service_healthy}
 
   migrate-proposals:
@@ -392,24 +424,24 @@ services:
       DAO_CHAINS_1_LEAD_SECONDS:
       DAO_CHAINS_1_CALLS_PER_DAY:
     depends_on:
+      <<: *servers
       migrate-users: {condition: service_completed_successfully}
-      kafka: {condition: service_started}
 
   proposal-service:
     <<: *service
     image: rechain-dao/proposal-service:${DAO_VERSION:-dev}
     environment: {<<: [*proposals, *backed]}
     depends_on:
+      <<: *servers
       migrate-proposals: {condition: service_completed_successfully}
-      kafka: {condition: service_started}
 
   voting-service:
     <<: *service
     image: rechain-dao/voting-service:${DAO_VERSION:-dev}
     environment: {<<: [*voting, *backed]}
     depends_on:
+      <<: *servers
       migrate-voting: {condition: service_completed_successfully}
-      kafka: {condition: service_started}
 
   # The gateway does not wait for it: without it, mail and notifications are late, and nothing else.
   notification-service:
@@ -417,8 +449,8 @@ services:
     image: rechain-dao/notification-service:${DAO_VERSION:-dev}
     environment: {<<: [*notifications, *backed]}
     depends_on:
+      <<: *servers
       migrate-notifications: {condition: service_completed_successfully}
-      kafka: {condition: service_started}
 
   # A new volume belongs to root, and the service does not run as root.
   media-volume:
@@ -437,9 +469,9 @@ services:
     # All instances share it.
     volumes: ["media:/media"]
     depends_on:
+      <<: *servers
       migrate-media: {condition: service_completed_successfully}
       media-volume: {condition: service_completed_successfully}
-      kafka: {condition: service_started}
 
   gateway:
     <<: *service

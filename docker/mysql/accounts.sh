@@ -21,4 +21,4 @@ account_of() { # ACCOUNT PRIVILEGES SCHEMA
         account_of "${schema}_read" 'SELECT' "$schema"
     done
     account_of replicator 'REPLICATION SLAVE' '*'
-} | mysql --no-defaults --socket="${MYSQL_SOCKET:-${SOCKET:-/var/run/mysqld/mysqld.sock}}" -uroot -p"$MYSQL_ROOT_PASSWORD"
+} | MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql --no-defaults --socket="${MYSQL_SOCKET:-${SOCKET:-/var/run/mysqld/mysqld.sock}}" -uroot

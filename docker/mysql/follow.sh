@@ -2,7 +2,7 @@
 # first one on, and again after every restart. Sourced, so it must neither exit nor set options.
 # shellcheck shell=bash
 
-mysql --no-defaults --socket="${MYSQL_SOCKET:-${SOCKET:-/var/run/mysqld/mysqld.sock}}" -uroot -p"$MYSQL_ROOT_PASSWORD" <<END
+MYSQL_PWD=$MYSQL_ROOT_PASSWORD mysql --no-defaults --socket="${MYSQL_SOCKET:-${SOCKET:-/var/run/mysqld/mysqld.sock}}" -uroot <<END
 RESET BINARY LOGS AND GTIDS;
 CHANGE REPLICATION SOURCE TO SOURCE_HOST='${DAO_PRIMARY_HOST:?}', SOURCE_PORT=3306, SOURCE_USER='replicator',
 SOURCE_PASSWORD='${DAO_DB_REPLICATOR_PASSWORD:?}', SOURCE_AUTO_POSITION=1, GET_SOURCE_PUBLIC_KEY=1,

@@ -20,7 +20,7 @@ public class VotingPeriodCheck implements ProductionCheck {
     public List<Finding> findings() {
         return config.minVotingPeriod().compareTo(SHORTEST) < 0
                 ? List.of(
-                        Finding.warn(
+                        Finding.warnUnlessTrial(
                                 "dao.proposal.min-voting-period ("
                                         + config.minVotingPeriod()
                                         + ") is shorter than a minute: a vote may end before members notice it"))

@@ -90,6 +90,22 @@ class ComposeFileTest {
                 .containsOnly("http://localhost:8080");
     }
 
+    @ParameterizedTest
+    @EnumSource(Schema.class)
+    void aServiceStartsAfterItsTopicsExistAndThePublicUrlIsChecked(Schema schema) {
+        assertThat(containers.at("/create-topics/command"))
+                .map(JsonNode::asText)
+                .containsAll(schema.topic().stream().toList());
+        assertThat(containers.path(schema.service()).path("depends_on").fieldNames())
+                .toIterable()
+                .contains("create-topics", "migrate-" + schema.schemaName());
+        assertThat(
+                        containers
+                                .at("/migrate-" + schema.schemaName() + "/depends_on")
+                                .has("check-public-url"))
+                .isTrue();
+    }
+
     @Test
     void aBackupIsMadeOnlyOnRequest() {
         assertThat(containers.at("/backup/profiles")).isNotEmpty();

@@ -62,6 +62,16 @@ public final class ComposeStack {
         return compose.run("ps", "--format", "{{.Name}}", service).lines().sorted().toList();
     }
 
+    /** The lines that all containers have logged, each after the name of its container. */
+    List<String> log() {
+        return compose.run("logs", "--no-color").lines().toList();
+    }
+
+    /** Runs a service's image once with another public URL. Throws if it fails. */
+    void runWithPublicUrl(String service, String publicUrl) {
+        compose.with("DAO_PUBLIC_URL", publicUrl).run("run", "--rm", "--no-deps", "-T", service);
+    }
+
     /** Runs a command in the container of a service and returns its output. */
     public String inside(String service, String... words) {
         List<String> all = new ArrayList<>(List.of("exec", "-T", service));

@@ -1,10 +1,14 @@
 package com.rechain.dao.e2e.compose;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.rechain.dao.e2e.support.Command;
+import com.rechain.dao.e2e.support.Platform;
 import com.rechain.dao.e2e.support.Waiting;
 import com.rechain.dao.services.ServiceName;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +17,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Properties of the images and containers: users, file systems, warm-up and replication. */
 @Isolated("has the platform to itself")
+// Before the tests that stop servers, which may cause warnings.
+@Order(1)
 class ContainersIT {
+    private static final Pattern WARNING =
+            Pattern.compile("\\b(WARN|WARNING|ERROR|SEVERE|FATAL)\\b|\\[[Ww]arning]");
+
+    /** The warnings that docs/one-machine.md lists, and those that only a slow machine causes. */
+    private static final Pattern NOT_OURS =
+            Pattern.compile(
+                    "Memory overcommit|Performing controller activation|BlockedThreadChecker|Timeout waiting for reply of binlog");
+
     private static final Command DOCKER = Command.of("docker");
     private static final String VERSION = System.getenv().getOrDefault("DAO_VERSION", "dev");
 
@@ -55,6 +69,26 @@ class ContainersIT {
                 .isNotEmpty()
                 .allSatisfy(container ->
                         assertThat(DOCKER.run("logs", container)).contains("Warmed up with"));
+    }
+
+    @Test
+    void theFirstStartAndAJourneyLogNoWarning() {
+        assertThat(Platform.firstFailure()).isEmpty();
+
+        assertThat(ComposeStack.get().log())
+                .anyMatch(line -> line.contains("Migrated schema users"))
+                .anyMatch(line -> line.contains("Warmed up with"))
+                .filteredOn(WARNING.asPredicate().and(NOT_OURS.asPredicate().negate()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"check-public-url", "voting-service"})
+    void aPublicUrlWithAPathIsRefused(String service) {
+        assertThatIllegalStateException()
+                .isThrownBy(() ->
+                        ComposeStack.get().runWithPublicUrl(service, "https://example.org/vote"))
+                .withMessageContaining("refusing to start: DAO_PUBLIC_URL must be like");
     }
 
     @Test

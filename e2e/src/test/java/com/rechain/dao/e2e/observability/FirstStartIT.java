@@ -10,19 +10,25 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The platform starts on empty databases without an error. */
+/** The platform starts on empty databases without a warning or an error. */
 class FirstStartIT {
-    private static final Pattern ERROR = Pattern.compile("[0-9][0-9:. ,-]* ERROR .*");
+    /** Warnings about the settings of the tests, and about a slow machine. */
+    private static final String EXCUSED = "Configuration problem|BlockedThreadChecker";
+
+    private static final Pattern WARNING =
+            Pattern.compile(
+                    "[0-9][0-9:. ,-]* ERROR .*|[0-9][0-9:. ,-]* WARN (?!.*(%s)).*"
+                            .formatted(EXCUSED));
 
     @Test
-    void noServiceLogsAnError() throws IOException {
+    void noServiceLogsAWarningOrAnError() throws IOException {
         for (ServiceInstance instance : Suite.get().fleet().instances()) {
             List<String> log = Files.readAllLines(instance.server().process().log().path());
             List<String> start =
                     log.stream().takeWhile(line -> !line.contains(" started in ")).toList();
 
             assertThat(start).as("%s", instance).hasSizeLessThan(log.size());
-            assertThat(start.stream().filter(ERROR.asMatchPredicate()))
+            assertThat(start.stream().filter(WARNING.asMatchPredicate()))
                     .as("%s", instance)
                     .isEmpty();
         }

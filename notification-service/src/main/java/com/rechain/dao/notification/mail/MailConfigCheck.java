@@ -17,12 +17,12 @@ public class MailConfigCheck implements ProductionCheck {
     public List<Finding> findings() {
         if (!config.enabled()) {
             return List.of(
-                    Finding.warn(
+                    Finding.warnUnlessTrial(
                             "dao.mail.enabled (DAO_MAIL_ENABLED) is false: no mail is sent, not even to confirm an address or to choose a new password"));
         }
         return config.from().replaceAll(">$", "").endsWith("@localhost")
                 ? List.of(
-                        Finding.warn(
+                        Finding.warnUnlessTrial(
                                 "dao.mail.from (DAO_MAIL_FROM) is "
                                         + config.from()
                                         + ": mail servers will refuse it. Set an address of your domain"))

@@ -3,6 +3,7 @@ package com.rechain.dao.gateway.admission.auth;
 import com.rechain.dao.gateway.proxy.upstream.UpstreamInstance;
 import com.rechain.dao.gateway.proxy.upstream.Upstreams;
 import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.platform.telemetry.OutageLog;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -16,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jboss.logging.Logger;
 import org.jose4j.lang.JoseException;
 
 /**
@@ -25,7 +25,6 @@ import org.jose4j.lang.JoseException;
  * last known keys stay valid.
  */
 public final class KeyRefresh {
-    private static final Logger LOG = Logger.getLogger(KeyRefresh.class);
     private static final String PATH = "/.well-known/jwks.json";
     private static final int TIMEOUT_MILLIS = 2_000;
     private static final int MAX_WAIT_MILLIS = 60_000;
@@ -38,8 +37,9 @@ public final class KeyRefresh {
     private final AtomicInteger roundRobinIndex = new AtomicInteger();
     private final AtomicLong lastUnknownKeyRefresh;
     private final Set<UpstreamInstance> failedInstances = ConcurrentHashMap.newKeySet();
+    private final OutageLog outage =
+            new OutageLog(KeyRefresh.class, "fetch the keys for access tokens");
     private volatile boolean stopped;
-    private volatile boolean failing;
 
     public KeyRefresh(Vertx vertx, Upstreams upstreams, PublishedKeys keys, AuthConfig config) {
         this.vertx = vertx;
@@ -108,8 +108,8 @@ public final class KeyRefresh {
         return http.request(options)
                 .compose(request -> request.send().compose(KeyRefresh::body))
                 .compose(this::replace)
-                .onSuccess(_ -> failing = false)
-                .onFailure(failure -> warn(instance, failure))
+                .onSuccess(_ -> outage.succeeded())
+                .onFailure(failure -> logFailure(instance, failure))
                 .onFailure(failure -> recordFailedInstance(instance, failure));
     }
 
@@ -143,17 +143,11 @@ public final class KeyRefresh {
         }
     }
 
-    private void warn(UpstreamInstance instance, Throwable failure) {
-        // Log only the first of several failures in a row, because retries are frequent.
-        if (!failing && !stopped) {
-            LOG.warnf(
-                    "Failed to fetch the keys for access tokens from %s: %s. %s; will retry",
-                    instance.address(),
-                    failure.getMessage(),
-                    keys.loaded()
-                            ? "Using the last known keys"
-                            : "Requests with a token get 503 until it succeeds");
+    private void logFailure(UpstreamInstance instance, Throwable failure) {
+        if (!stopped) {
+            String effect =
+                    keys.loaded() ? "Using the last known keys" : "Requests with a token get 503";
+            outage.failed("%s: %s. %s".formatted(instance.address(), failure.getMessage(), effect));
         }
-        failing = true;
     }
 }

@@ -6,6 +6,7 @@ import com.rechain.dao.gateway.proxy.upstream.address.InstanceAddress;
 import com.rechain.dao.gateway.proxy.upstream.address.InstanceSpec;
 import com.rechain.dao.gateway.proxy.upstream.address.ServicesConfig;
 import com.rechain.dao.gateway.request.route.Service;
+import com.rechain.dao.platform.telemetry.OutageLog;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -14,14 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
-import org.jboss.logging.Logger;
 
 /** The instances of all services, from the configuration and from DNS. */
 public class Upstreams {
-    private static final Logger LOG = Logger.getLogger(Upstreams.class);
-
     private final Map<Service, Upstream> upstreams = new EnumMap<>(Service.class);
     private final Map<Service, List<InstanceSpec>> specs = new EnumMap<>(Service.class);
+    private final Map<Service, OutageLog> lookupOutages = new EnumMap<>(Service.class);
     private final int managementPort;
     private final ResilienceConfig resilience;
     private final HostLookup lookup;
@@ -70,6 +69,10 @@ public class Upstreams {
         upstreams.put(service, new Upstream(service, strategy.balancer(), budget));
         List<InstanceSpec> parsed = InstanceSpec.parseAll(entries);
         specs.put(service, parsed);
+        lookupOutages.put(
+                service,
+                new OutageLog(
+                        Upstreams.class, "resolve the instances of " + service.label(), clock));
         List<InstanceAddress> fixed = new ArrayList<>();
         for (InstanceSpec spec : parsed) {
             if (!spec.byName()) {
@@ -80,6 +83,7 @@ public class Upstreams {
     }
 
     private void resolve(Service service, List<InstanceSpec> wanted) {
+        OutageLog outage = Objects.requireNonNull(lookupOutages.get(service));
         List<InstanceAddress> addresses = new ArrayList<>();
         try {
             for (InstanceSpec spec : wanted) {
@@ -91,11 +95,10 @@ public class Upstreams {
                 }
             }
         } catch (UnknownHostException e) {
-            LOG.warnf(
-                    "Failed to resolve the instances of %s: %s. Using the last known ones; will retry",
-                    service.label(), e.getMessage());
+            outage.failed(e.getMessage() + ". Using the last known ones");
             return;
         }
+        outage.succeeded();
         update(of(service), addresses);
     }
 

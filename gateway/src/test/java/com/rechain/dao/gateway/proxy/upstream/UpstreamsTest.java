@@ -12,12 +12,15 @@ import com.rechain.dao.gateway.request.route.Priority;
 import com.rechain.dao.gateway.request.route.Service;
 import com.rechain.dao.gateway.request.route.Traffic;
 import com.rechain.dao.gateway.support.Configs;
+import com.rechain.dao.platform.telemetry.OutageLog;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
 class UpstreamsTest {
@@ -39,6 +42,24 @@ class UpstreamsTest {
                     this::look,
                     () -> now);
     private final Upstream votes = upstreams.of(Service.VOTING);
+
+    @Test
+    void aNameThatCannotBeResolvedIsAWarningOnlyIfThatLasts() {
+        List<String> levels = new ArrayList<>();
+        Logger log = Logger.getLogger(Upstreams.class.getName());
+        log.setFilter(line -> levels.add(line.getLevel().getName()));
+        try {
+            for (boolean down : List.of(true, false, true, true)) {
+                dnsIsDown = down;
+                upstreams.resolve();
+                now += OutageLog.START_TIME.toNanos();
+            }
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(levels).containsExactly("INFO", "INFO", "INFO", "WARN");
+    }
 
     @Test
     void aReadyInstanceIsUnusedAfterHalfAMinuteWithoutARequest() {

@@ -5,6 +5,7 @@ import com.rechain.dao.platform.background.event.Event;
 import com.rechain.dao.platform.background.event.EventPayloads;
 import com.rechain.dao.platform.background.event.PoisonEventException;
 import com.rechain.dao.platform.runtime.failure.RemoteFailure;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.WebApplicationException;
@@ -68,6 +69,7 @@ public class EventBackfill {
             return true;
         }
         long pause = FIRST_PAUSE_MILLIS;
+        long beganNanos = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 return backfillAndCheckIfNew(event, subject);
@@ -80,9 +82,12 @@ public class EventBackfill {
                             event.type());
                     return true;
                 }
-                LOG.warnf(
+                LOG.logf(
+                        isOutage(e) ? RetryLog.levelOfOutageSince(beganNanos) : Logger.Level.WARN,
                         "Failed to read what event %s (%s) is about; will retry: %s",
-                        event.id(), event.type(), e);
+                        event.id(),
+                        event.type(),
+                        e);
             }
             TimeUnit.MILLISECONDS.sleep(pause);
             pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS);

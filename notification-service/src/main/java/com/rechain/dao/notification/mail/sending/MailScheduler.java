@@ -9,10 +9,8 @@ import com.rechain.dao.notification.mail.queue.SendResult;
 import com.rechain.dao.platform.background.schedule.DueWork;
 import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.replica.monitor.ReplicaPace;
-import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.event.Observes;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
@@ -47,12 +45,6 @@ public class MailScheduler {
         this.queue = queue;
         this.dispatch = dispatch;
         this.config = config;
-    }
-
-    void start(@Observes StartupEvent event) {
-        if (!config.enabled()) {
-            LOG.warn("Mail is turned off: nothing is sent. Set dao.mail.enabled to change that");
-        }
     }
 
     @Scheduled(

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.config.MeterFilterReply;
 import io.micrometer.core.instrument.distribution.DistributionStatisticConfig;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -66,6 +67,17 @@ public final class MeterRules implements MeterFilter {
         Tags tags = Tags.of(application).and(id.getTags());
         String path = id.getTag(PATH);
         return id.replaceTags(path == null ? tags : tags.and(PATH, PathLabel.of(path)));
+    }
+
+    /**
+     * Drops the gauges of Vert.x clients. Quarkus registers them again for each connection pool, so
+     * they would show only the first pool, and Micrometer would warn.
+     */
+    @Override
+    public MeterFilterReply accept(Meter.Id id) {
+        return id.getType() == Meter.Type.GAUGE && id.getTag("clientName") != null
+                ? MeterFilterReply.DENY
+                : MeterFilterReply.NEUTRAL;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.security;
 
+import com.rechain.dao.platform.telemetry.OutageLog;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -40,10 +41,11 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
     private final AtomicLong lastUnknown =
             new AtomicLong(System.nanoTime() - UNKNOWN_KEY_PAUSE.toNanos());
     private volatile @Nullable Map<String, PublicKey> keys;
-    private boolean failing;
+    private final OutageLog outage;
 
     public JwksKeys(URI url) {
         this.url = url;
+        outage = new OutageLog(JwksKeys.class, "fetch the keys for access tokens from " + url);
         refresher =
                 Executors.newSingleThreadScheduledExecutor(
                         Thread.ofPlatform().daemon().name("jwks-refresh").factory());
@@ -101,27 +103,16 @@ public final class JwksKeys implements VerificationKeys, AutoCloseable {
             keys =
                     JwkSet.parse(
                             client.fetch(HttpRequest.newBuilder(url), InternalTextClient.TIMEOUT));
-            failing = false;
+            outage.succeeded();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException | JoseException | RuntimeException e) {
             // An exception that leaves this method would prevent the next refresh.
-            logFailure(e);
+            outage.failed(
+                    e
+                            + (loaded()
+                                    ? ". Using the last known keys"
+                                    : ". Requests with a token get 503"));
         }
-    }
-
-    private void logFailure(Exception e) {
-        if (failing) {
-            LOG.debug("Failed again to fetch keys from {}; will retry: {}", url, e.toString());
-        } else {
-            LOG.warn(
-                    "Failed to fetch the keys for access tokens from {}. {}; will retry: {}",
-                    url,
-                    loaded()
-                            ? "Using the last known keys"
-                            : "Requests with a token get 503 until it succeeds",
-                    e.toString());
-        }
-        failing = true;
     }
 }

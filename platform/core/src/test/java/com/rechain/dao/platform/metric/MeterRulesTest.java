@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.distribution.CountAtBucket;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -18,6 +19,15 @@ class MeterRulesTest {
 
     MeterRulesTest() {
         registry.config().meterFilter(new MeterRules("gateway"));
+    }
+
+    @Test
+    void gaugesOfClientsAreDroppedAndTheirTimersKept() {
+        registry.gauge("redis.queue.size", Tags.of("clientName", "<default>"), 1);
+        registry.timer("http.client.requests", "clientName", "user-service");
+
+        assertThat(registry.find("redis.queue.size").gauge()).isNull();
+        assertThat(registry.find("http.client.requests").timer()).isNotNull();
     }
 
     @Test

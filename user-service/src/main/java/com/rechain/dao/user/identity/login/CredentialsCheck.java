@@ -53,7 +53,7 @@ public class CredentialsCheck implements ProductionCheck {
         }
         if (!sessions.secureCookie()) {
             findings.add(
-                    Finding.warn(
+                    Finding.warnUnlessTrial(
                             "dao.sessions.secure-cookie must be true, or refresh tokens travel over plain HTTP"));
         }
         return List.copyOf(findings);

@@ -1,5 +1,7 @@
 package com.rechain.dao.user.identity.token;
 
+import com.rechain.dao.platform.runtime.failure.RetryLog;
+import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.security.VerificationKeys;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.runtime.StartupEvent;
@@ -56,7 +58,10 @@ public class SigningKeys implements VerificationKeys {
         try {
             check();
         } catch (RuntimeException e) {
-            LOG.warnf("Failed to load the signing keys; will retry in a second: %s", e.toString());
+            LOG.logf(
+                    Unavailability.isCauseOf(e) ? RetryLog.levelOfOutage() : Logger.Level.WARN,
+                    "Failed to load the signing keys; will retry in a second: %s",
+                    e.toString());
         }
     }
 

@@ -1,5 +1,6 @@
 package com.rechain.dao.platform.security.session;
 
+import com.rechain.dao.platform.telemetry.OutageLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,8 +13,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The sessions that ended before their access tokens expire. They are kept in memory, so a request
@@ -27,9 +26,8 @@ public final class EndedSessions implements AutoCloseable {
      */
     public static final Duration REFRESH = Duration.ofSeconds(1);
 
-    private static final Logger LOG = LoggerFactory.getLogger(EndedSessions.class);
-
     private final EndedSessionsSource source;
+    private final OutageLog outage = new OutageLog(EndedSessions.class, "fetch the ended sessions");
     private final ScheduledExecutorService refresher =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("ended-sessions").factory());
@@ -105,6 +103,7 @@ public final class EndedSessions implements AutoCloseable {
             asOf = found.asOf();
             loaded = true;
             failing = false;
+            outage.succeeded();
             ChangedMembers members = found.members();
             if (members != null) {
                 membersObserver.accept(members, askedAt);
@@ -113,18 +112,8 @@ public final class EndedSessions implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             // An exception that leaves this method would end the schedule.
-            logFailure(e);
+            failing = true;
+            outage.failed(e.toString());
         }
-    }
-
-    private void logFailure(Exception e) {
-        if (failing) {
-            LOG.debug("Failed again to fetch the ended sessions; will retry: {}", e.toString());
-        } else {
-            LOG.warn(
-                    "Failed to fetch the ended sessions. Using the known ones; will retry: {}",
-                    e.toString());
-        }
-        failing = true;
     }
 }

@@ -3,6 +3,7 @@ package com.rechain.dao.platform.background.event;
 import com.rechain.dao.platform.http.CurrentTrace;
 import com.rechain.dao.platform.request.TraceContext;
 import com.rechain.dao.platform.runtime.InstanceActivity;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.telemetry.TraceStep;
 import com.rechain.dao.platform.telemetry.Tracing;
@@ -132,6 +133,7 @@ public class EventDispatcher {
 
     private void applyWithRetries(Event event, EventHandler handler) throws InterruptedException {
         long pauseMillis = FIRST_PAUSE_MILLIS;
+        long beganNanos = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
             try {
                 apply(event, handler);
@@ -142,9 +144,14 @@ public class EventDispatcher {
                 if (attempt >= MAX_ATTEMPTS && !Unavailability.isCauseOf(e)) {
                     throw e;
                 }
-                LOG.warnf(
+                LOG.logf(
+                        Unavailability.isCauseOf(e)
+                                ? RetryLog.levelOfOutageSince(beganNanos)
+                                : Logger.Level.WARN,
                         "Failed to apply event %s (%s); will retry: %s",
-                        event.id(), event.type(), e.toString());
+                        event.id(),
+                        event.type(),
+                        e.toString());
             }
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
             pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);

@@ -8,6 +8,7 @@ import com.rechain.dao.platform.problem.Problem;
 import com.rechain.dao.platform.problem.ProblemException;
 import com.rechain.dao.platform.runtime.failure.Causes;
 import com.rechain.dao.platform.runtime.failure.RemoteFailure;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.runtime.failure.Unavailability;
 import com.rechain.dao.platform.runtime.measure.TimeoutMetrics;
 import com.rechain.dao.platform.security.TokenFlaw;
@@ -121,7 +122,10 @@ public class ProblemMappers {
         }
         if (Unavailability.isCauseOf(e) || RemoteFailure.isCauseOf(e)) {
             timeouts.count(e);
-            LOG.warnf("A database or service is unavailable; answering 503: %s", e.toString());
+            LOG.logf(
+                    RetryLog.levelOfOutage(),
+                    "A database or service is unavailable; answering 503: %s",
+                    e.toString());
             return ProblemResponses.of(
                     PlatformProblem.UNAVAILABLE
                             .with(

@@ -12,14 +12,19 @@ public interface ProductionCheck {
      *
      * @param severity whether the service may start anyway
      * @param message what is wrong and which setting fixes it; never the value of a secret
+     * @param suitsTrial whether the setting is normal for a platform that is reached at localhost
      */
-    record Finding(Severity severity, String message) {
+    record Finding(Severity severity, String message, boolean suitsTrial) {
         public static Finding stop(String message) {
-            return new Finding(Severity.STOP, message);
+            return new Finding(Severity.STOP, message, false);
         }
 
         public static Finding warn(String message) {
-            return new Finding(Severity.WARN, message);
+            return new Finding(Severity.WARN, message, false);
+        }
+
+        public static Finding warnUnlessTrial(String message) {
+            return new Finding(Severity.WARN, message, true);
         }
     }
 

@@ -8,6 +8,7 @@ import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.util.List;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
@@ -19,21 +20,33 @@ public class ProductionChecks {
     private static final Logger LOG = Logger.getLogger(ProductionChecks.class);
 
     private final List<ProductionCheck> checks;
+    private final boolean isTrial;
 
-    ProductionChecks(@All List<ProductionCheck> checks) {
+    ProductionChecks(
+            @All List<ProductionCheck> checks,
+            @ConfigProperty(name = PublicUrl.SETTING, defaultValue = "http://localhost")
+                    String publicUrl) {
         this.checks = checks;
+        isTrial = PublicUrl.isLocal(publicUrl);
     }
 
     void check(@Observes StartupEvent event) {
         if (LaunchMode.current() == LaunchMode.NORMAL) {
-            report(checks.stream().flatMap(check -> check.findings().stream()).toList());
+            report(checks.stream().flatMap(check -> check.findings().stream()).toList(), isTrial);
         }
     }
 
-    static void report(List<Finding> findings) {
+    static void report(List<Finding> findings, boolean isTrial) {
         for (Finding finding : findings) {
             switch (finding.severity()) {
-                case WARN -> LOG.warnf("Configuration problem: %s", finding.message());
+                case WARN -> {
+                    if (isTrial && finding.suitsTrial()) {
+                        LOG.infof(
+                                "Fine for a trial, but not for production: %s", finding.message());
+                    } else {
+                        LOG.warnf("Configuration problem: %s", finding.message());
+                    }
+                }
                 case STOP ->
                         LOG.errorf(
                                 "Configuration problem, refusing to start: %s", finding.message());

@@ -4,6 +4,7 @@ import com.rechain.dao.platform.background.event.outbox.Outbox;
 import com.rechain.dao.platform.cache.Invalidations;
 import com.rechain.dao.platform.domain.token.WaitingFor;
 import com.rechain.dao.platform.id.Ids;
+import com.rechain.dao.platform.runtime.failure.RetryLog;
 import com.rechain.dao.platform.storage.sql.Primary;
 import com.rechain.dao.platform.time.ExponentialBackoff;
 import com.rechain.dao.voting.box.BallotBoxes;
@@ -174,9 +175,11 @@ public class ElectorateFreezer {
     }
 
     private void logFailure(FreezeLease lease, RuntimeException cause) {
-        LOG.warnf(
+        LOG.logf(
+                RetryLog.levelOfOutage(),
                 "Failed to freeze the electorate of proposal %s; will retry: %s",
-                lease.proposalId(), cause.toString());
+                lease.proposalId(),
+                cause.toString());
         countOutcome("failed");
     }
 

@@ -1,6 +1,7 @@
 package com.rechain.dao.platform.background.event.outbox;
 
 import com.rechain.dao.platform.storage.sql.Sql;
+import com.rechain.dao.platform.telemetry.OutageLog;
 import io.agroal.api.AgroalDataSource;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -47,6 +48,7 @@ final class ShardRelay implements Runnable {
     private final OutboxConfig config;
     private final Counter relayed;
     private final Timer sending;
+    private final OutageLog outage = new OutageLog(ShardRelay.class, "relay outbox events");
     private final Semaphore wakeUps = new Semaphore(0);
 
     private final BlockingQueue<OutboxMessage> ownMessages;
@@ -101,6 +103,10 @@ final class ShardRelay implements Runnable {
             try {
                 leaseWasTaken = false;
                 int count = relayDue();
+                // While the broker is down, the lease passes from one instance to the next.
+                if (!leaseWasTaken) {
+                    outage.succeeded();
+                }
                 if (count < config.batchSize()) {
                     awaitWork(
                             config.pollEvery()
@@ -111,7 +117,7 @@ final class ShardRelay implements Runnable {
                 }
             } catch (SQLException | EventSender.NotSent e) {
                 requestPoll();
-                LOG.warnf("Failed to relay outbox events; will retry: %s", e.getMessage());
+                outage.failed(String.valueOf(e.getMessage()));
                 awaitWork(PAUSE_AFTER_FAILURE);
             } catch (InterruptedException _) {
                 return;
