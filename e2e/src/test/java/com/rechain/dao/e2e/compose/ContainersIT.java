@@ -26,7 +26,10 @@ class ContainersIT {
     /** The warnings that docs/one-machine.md lists, and those that only a slow machine causes. */
     private static final Pattern NOT_OURS =
             Pattern.compile(
-                    "Memory overcommit|Performing controller activation|BlockedThreadChecker|Timeout waiting for reply of binlog");
+                    "Memory overcommit|Performing controller activation|BlockedThreadChecker|Timeout waiting for reply of binlog"
+                            + "|channel manager timed out"
+                            // The JVM of Kafka's image, if it is version 24 or newer.
+                            + "|kafka-1 +\\| WARNING: ");
 
     private static final Command DOCKER = Command.of("docker");
     private static final String VERSION = System.getenv().getOrDefault("DAO_VERSION", "dev");

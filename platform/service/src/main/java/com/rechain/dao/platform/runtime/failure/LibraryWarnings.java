@@ -51,7 +51,10 @@ public class LibraryWarnings {
 
     /** The filters by the names of their loggers. */
     static Map<String, Filter> filters(LongSupplier clock) {
-        Filter hibernate = outage(NO_DATABASE, clock);
+        // The first connection of a JVM can take longer than the pool waits. That has no error
+        // code.
+        Filter hibernate =
+                outage(NO_DATABASE + "|cquisition timeout|\\b0, (SQLState: )?null", clock);
         Pattern duplicateKey = Pattern.compile("Duplicate entry|\\b1062\\b");
         return Map.of(
                 // Migrations of the platform have lower numbers than those of a service.

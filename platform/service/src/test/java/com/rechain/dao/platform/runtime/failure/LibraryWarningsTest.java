@@ -24,7 +24,9 @@ class LibraryWarningsTest {
         "org.apache.kafka.clients.NetworkClient, {user-events=UNKNOWN_TOPIC_OR_PARTITION}",
         "org.flywaydb.core.internal.jdbc.JdbcUtils, Connection error: Communications link failure",
         "io.agroal.pool, Datasource replica: Access denied for user",
-        HIBERNATE + ", Communications link failure"
+        HIBERNATE + ", Communications link failure",
+        HIBERNATE + ", Acquisition timeout while waiting for new connection",
+        HIBERNATE + ", 'HHH000247: ErrorCode: 0, SQLState: null'"
     })
     void anOutageIsAWarningOnceItHasLastedLongerThanAStart(String logger, String message) {
         for (; seconds < 180; seconds += 10) {
