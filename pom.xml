@@ -47,7 +47,7 @@
 
     <properties>
         <!-- The only place that sets the version: docs/contributing/release.md. -->
-        <revision>0.4.0-SNAPSHOT</revision>
+        <revision>1.0.0</revision>
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- Fixed so that two builds of one commit give the same bytes. -->
